@@ -44,7 +44,7 @@ public final class SideBySide {
         noise = suite.noise().history();
     }
 
-    /** Continues the latest comparison of the same builds if {@code wanted} is true. Otherwise a new comparison starts. */
+    /** Sets whether to continue the latest comparison of the same builds, instead of starting a new one. */
     public SideBySide resuming(final boolean wanted) {
         resumes = wanted;
         return this;

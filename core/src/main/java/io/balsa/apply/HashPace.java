@@ -13,20 +13,21 @@ import org.agrona.concurrent.NanoClock;
  * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. A node
  * chooses the smallest step for which the time between two hashes is at least {@link #REST_FACTOR} times the duration of one hash.
  *
- * <p>A node also takes a hash at each checkpoint whose number is divisible by a higher power of two than any earlier
- * number. Examples are the checkpoints 1, 2, 4 and 8. So the node notices a growing state long before one hash takes as
- * long as an election timeout. If two hashes in a row take longer than a limit, the node takes no more hashes.
+ * <p>A node also takes a hash at each checkpoint whose number is divisible by a higher power of two than any earlier number. Examples are
+ * the checkpoints 1, 2, 4 and 8. These extra hashes show that the state is growing, long before one hash takes as long as an election
+ * timeout. If two hashes in a row take longer than a limit, the node takes no more hashes.
  *
  * <p>Threading: the apply thread.
  */
 final class HashPace {
     /**
-     * The time between two hashes is at least this multiple of the duration of one hash. So hashes do not affect the 99.9th percentile of
-     * the latency.
+     * The time between two hashes is at least this multiple of the duration of one hash. Hashes then take at most 0.01% of the time, and do
+     * not affect the 99.9th percentile of the latency.
      */
     private static final long REST_FACTOR = 10_000;
     /**
-     * If one hash takes longer than this multiple of the limit, the node takes no more hashes. Another slow hash could cause an election.
+     * If one hash takes longer than this multiple of the time limit, the node takes no more hashes: another such pause could cause an
+     * election.
      */
     private static final long FAR_FACTOR = 4;
     /** Assumed hash time per byte of a loaded snapshot. It is used until the node has measured a hash of that state. */
@@ -44,9 +45,8 @@ final class HashPace {
     private long startNs;
     private long lastNs;
     /**
-     * Expected duration of the next hash: the shorter of the last two durations. This ignores a single call that was
-     * slow because of class loading or a garbage collection. But a call that takes more than {@code FAR_FACTOR} times
-     * the limit is not ignored.
+     * Expected duration of the next hash: the shorter of the last two durations. So one hash that was slowed by class loading or a garbage
+     * collection is ignored, unless it exceeds {@code FAR_FACTOR} times the time limit.
      */
     private long expectedNs;
 
@@ -58,7 +58,7 @@ final class HashPace {
         limitNs = newLimitNs;
     }
 
-    /** Forgets the measurements, because the state was replaced by a snapshot of this length. */
+    /** Called after a snapshot was loaded. Replaces the measured hash durations with an estimate based on the snapshot's length. */
     void onLoaded(final long lengthBytes) {
         lastNs = lengthBytes * NS_PER_BYTE;
         expectedNs = lastNs;

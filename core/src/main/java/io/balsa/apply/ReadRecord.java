@@ -37,9 +37,9 @@ final class ReadRecord {
     /** Value of {@code kind}: a local query, which accepts a state that is not up to date. */
     static final int LOCAL_QUERY = 2;
 
-    /** Value of {@code readId}: no more records until the end of the queue. */
+    /** Value of {@code readId} that marks padding: the rest of the queue's memory holds no records. */
     static final long PADDING = -1;
-    /** Value of {@code outcome}: not known yet. An outcome of 0 or more is the index that must be applied first. */
+    /** Value of {@code outcome}: not known yet. An outcome of 0 or more is the index that must be applied before the query runs. */
     static final long PENDING = -1;
     /** Value of {@code outcome}: the node cannot execute the query. */
     static final long REFUSED = -2;

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * blocks are also connected through {@code next}.
  *
  * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
- * are small, because the caller waits until a new chunk is filled with zeroes.
+ * are small, because allocating a chunk fills it with zeroes, and this blocks the caller.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */

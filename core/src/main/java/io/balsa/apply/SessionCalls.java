@@ -56,7 +56,7 @@ final class SessionCalls implements SessionTable.Listener {
         }
     }
 
-    /** Called after the command version was set by a snapshot. */
+    /** Called after a snapshot was loaded, which also sets the command version. */
     void onRestored() {
         events.activate(machine != null && version.inForce() >= since);
     }

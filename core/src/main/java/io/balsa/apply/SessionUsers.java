@@ -8,7 +8,7 @@ import java.util.function.LongFunction;
  *
  * <p>The entry that opens a session may name an owner. The owner is the user name from the client's certificate, or the empty string if the
  * client has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an
- * owner. The state machine sees no user for the commands of such a session.
+ * owner. The commands of a session without an owner reach the state machine without a user.
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *
@@ -31,7 +31,7 @@ public final class SessionUsers {
         connections = userByConnectionId;
     }
 
-    /** Returns whether the state machine supports users in any version. */
+    /** Returns whether the state machine supports users in any command version, whether or not that version is active. */
     public boolean areKnown() {
         return since != StateMachine.NO_USERS;
     }

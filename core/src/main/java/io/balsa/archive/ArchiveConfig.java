@@ -15,8 +15,8 @@ import java.nio.file.Path;
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {
     private static final long MOST_FILE_BYTES = 64 << 20;
     /**
-     * Approximate number of snapshots in a full archive. To free space, the node deletes the oldest snapshot and the entries up to the next
-     * snapshot.
+     * Approximate number of snapshots in an archive that has reached its size limit. To free space, the node deletes the oldest snapshot
+     * and the entries up to the next snapshot.
      */
     private static final int BASES = 8;
 

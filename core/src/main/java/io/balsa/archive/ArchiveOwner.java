@@ -11,7 +11,7 @@ import io.balsa.log.Origin;
  * @param stateMachine name of the state machine's class, empty if not known
  */
 public record ArchiveOwner(long clusterId, long origin, String stateMachine) {
-    /** Truncates the name so that it fits into the head of a file. */
+    /** Truncates the name of the state machine so that it fits into the first record of an archive file. */
     public ArchiveOwner {
         stateMachine =
                 stateMachine.substring(0, Math.min(stateMachine.length(), ArchiveHeadEncoder.stateMachineLength()));

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an archive that has no gap. It can restore each state from its first base to its last entry. A base is a state from which entries
- * can be replayed. Times are milliseconds since 1970.
+ * A part of an archive that has no gap. A base is a state from which entries can be replayed. Each state from the span's first base to its
+ * last entry can be restored. Times are milliseconds since 1970.
  *
  * @param bases the bases, at least one, oldest first
  * @param lastIndex index of the last entry
@@ -21,7 +21,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
      *
      * @param snapshot the snapshot file with this state, or null for the empty state
      * @param index index of the last entry that this state includes
-     * @param timeMs a time at which this state already existed, {@link Long#MAX_VALUE} if none is known
+     * @param timeMs an upper bound for the time at which this state was reached; {@link Long#MAX_VALUE} if none is known
      */
     public record Base(@Nullable Path snapshot, long index, long timeMs) {}
 

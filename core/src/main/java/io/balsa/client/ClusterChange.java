@@ -45,8 +45,8 @@ public final class ClusterChange {
      * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
      * address in {@code advertise}. Use the same settings whenever the node restarts. No other node needs new settings or a restart.
      *
-     * <p>If the leader changes or the connection breaks, the request may add a second learner by mistake. No node runs with the id of that
-     * learner, so remove it.
+     * <p>If the leader changes or the connection breaks, the request may add a second learner by mistake. Remove that extra learner,
+     * because no node will run with its id.
      *
      * @param nodeId id of the new node; 0 lets the leader choose an unused one
      * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}
@@ -68,8 +68,7 @@ public final class ClusterChange {
     /**
      * Turns the two-zone rule on or off. With this rule, a commit needs voters in two zones. To turn it on, all members
      * must be running and have the setting {@code zone}. To turn it off, a majority must be running; a zone may be
-     * unreachable. After a request to turn it off, writes may be stored in only one zone. This is true even if the
-     * request fails.
+     * unreachable. After any request to turn it off, even a failed one, a write might be stored in just one zone.
      *
      * @return the members after the change, such as {@code voters=(1 2 3) two_zones}
      * @throws ClientException as for {@link #send}

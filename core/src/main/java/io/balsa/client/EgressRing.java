@@ -49,8 +49,7 @@ public final class EgressRing {
     private final Reader reader = new Reader();
 
     /**
-     * The upper 32 bits count the changes of the leader. The lower 32 bits hold the id of the leader and a flag. The flag is the lowest
-     * bit, and is set if this node is the leader.
+     * The known leader. The upper 32 bits count leader changes. Bits 1 to 31 hold the leader's id. Bit 0 is set if this node is the leader.
      */
     private volatile long leader;
 
@@ -137,7 +136,8 @@ public final class EgressRing {
     }
 
     /**
-     * Adds any other answer, for example to a query or to a request to close a session. Also used to reject a request to open a session.
+     * Adds an answer that has no method of its own, for example to a query or to a request to close a session. Also used to reject a
+     * request to open a session.
      *
      * @param status code of a {@link ResponseStatus}
      * @param buffer holds the response; empty for a rejection

@@ -171,8 +171,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Writes as much of the send buffer as the socket accepts. It also writes to a node that is no longer the leader, although that node
-     * will reject the requests. If the bytes stayed in the buffer, the selector would report a writable socket again and again.
+     * Writes as much of the send buffer as the socket accepts. Writes even if the node is no longer the leader and will reject the
+     * requests. Otherwise the bytes would stay in the buffer, and the selector would report a writable socket again and again.
      */
     void flush(final long currentNs) {
         final boolean isOpen = phase != Phase.PAUSING && phase != Phase.LOOKING_UP && phase != Phase.CONNECTING;
@@ -231,7 +231,7 @@ final class MemberConnection implements AutoCloseable {
         return logOrigin;
     }
 
-    /** Returns whether the node runs the first release. Such a node closes the connection when it receives a newer kind of request. */
+    /** Returns whether the node runs Balsa's first release. Such a node closes the connection when it receives a newer kind of request. */
     boolean isFirstRelease() {
         return isFirstRelease;
     }
@@ -297,7 +297,8 @@ final class MemberConnection implements AutoCloseable {
         }
         final WrongPort wrong = phase == Phase.GREETING ? connection.wrongPort() : null;
         if (wrong != null) {
-            // Another member may still accept this client, for example while a cluster turns TLS on or off.
+            // Give up only if all other members also had a wrong port. Another member may still accept this client, for
+            // example while a cluster turns TLS on or off.
             final MemberAddress node = Objects.requireNonNull(address);
             onRefused(wrong.isFinalFor(config) && problems.areWrongPorts(config.members(), node), wrong.text());
             problems.markWrongPort(node);
@@ -331,8 +332,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Passes an answer to the listener. The search for the leader ends with the first answer to a request, not with the handshake. The node
-     * may still disconnect after the handshake.
+     * Passes an answer to the listener. The search for the leader ends with the first answer to a request, not with the handshake, because
+     * the node may still disconnect after the handshake.
      */
     private boolean onAnswer(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
@@ -416,8 +417,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Handles a rejection. Throws an exception if the cluster, the version or the port is wrong while this connection is
-     * looking for its first leader. In all other cases, the client just tries another node.
+     * Handles a rejection. Until the first leader is found, a wrong cluster, version or port causes an exception. In all other cases, the
+     * client just tries another node.
      */
     private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);

@@ -14,7 +14,7 @@ public enum ResponseStatus {
     SESSION_UNKNOWN(3),
     /** The command was already applied once, but the node no longer keeps its reply. */
     REPLY_EVICTED(4),
-    /** The sequence of the command is too far ahead of the oldest unanswered command of the session. The command was not applied. */
+    /** The command's sequence number is too far ahead of the session's oldest unanswered command. The command was not applied. */
     WINDOW_EXCEEDED(5),
     /**
      * The request is larger than the node accepts, or the client has no memory for it; the message says which of the

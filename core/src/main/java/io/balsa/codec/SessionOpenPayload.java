@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So a limit may take effect immediately only
- * if all members support it. A {@link #conditional} limit takes effect only if an earlier entry has set a limit for responses.
+ * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So the leader writes an unconditional limit
+ * only if all members support limits. A {@link #conditional} limit takes effect only if an earlier entry has already set a limit.
  *
  * <p>Threading: stateless.
  */
 public final class SessionOpenPayload {
-    /** Length in bytes of the shortest payload. That payload lacks the field with the limit for responses. */
+    /** Length in bytes of the shortest payload. Such a payload ends before the field {@code maxResponseBytes}. */
     public static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.maxResponseBytesEncodingOffset();
 
     /**
-     * The initial limit for the size of a response, in bytes. It is valid until an entry contains another limit. It applies only to a log
-     * whose first entry contains an origin (the log's random id). Balsa's first release wrote no origin.
+     * The initial limit for the size of a response, in bytes. It is valid until an entry contains another limit. It does not apply to logs
+     * that Balsa's first release created. Their first entry contains no origin (the log's random id).
      */
     public static final int FIRST_LIMIT = 64 << 10;
 

@@ -22,8 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the minimum and maximum of the timeout, and draws a new timeout. Without this draw, an old timeout below the new minimum
-     * could stay in use, because messages from a leader do not change the timeout. That would break a lease that relies on the minimum.
+     * Changes the minimum and maximum of the timeout, and picks a new random timeout. Messages from a leader do not change the timeout, so
+     * an old timeout below the new minimum could otherwise stay in use. That would break a lease that relies on the minimum.
      */
     void configure(final int least, final int most) {
         leastTicks = least;
@@ -36,7 +36,7 @@ final class ElectionTimer {
         return clock.now();
     }
 
-    /** Replaces the timeout of the current period. */
+    /** Replaces the current election timeout. */
     void timeoutAfter(final int ticks) {
         timeoutTicks = ticks;
         clock.wake();
@@ -48,14 +48,14 @@ final class ElectionTimer {
         draw();
     }
 
-    /** Extends the timeout of this period. Replaces an earlier extension. */
+    /** Extends the current election timeout. Replaces an earlier extension. */
     void prolong(final int ticks) {
         timeoutTicks += ticks - extraTicks;
         extraTicks = ticks;
         clock.wake();
     }
 
-    /** Returns whether fewer ticks have passed in the current period than {@link #prolong} has added to its timeout. */
+    /** Returns whether the time since the timer's start is still shorter than the extension set by {@link #prolong}. */
     boolean isInExtraTime() {
         return elapsedTicks() < extraTicks;
     }
@@ -65,7 +65,7 @@ final class ElectionTimer {
         return clock.now() - startedAtTick;
     }
 
-    /** Starts the period again with the same timeout. Called after this node has heard from a leader or has voted for a candidate. */
+    /** Restarts the timer with the same timeout. Called after this node has heard from a leader or has voted for a candidate. */
     void onHeard() {
         startedAtTick = clock.now();
     }

@@ -15,10 +15,9 @@ package io.balsa.consensus;
  *
  * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. The node could then
  * follow an older leader that has not stepped down yet. That leader could commit other entries at the same indexes. Asking a majority would
- * be enough to find the newest term with committed entries. But all other voters must confirm the leader, because this node may have
- * forgotten its vote in an even later term. The candidate that got this vote could still win. Removed members are not asked, even if they
- * do not know about their removal. This is unsafe only if a removed member got the forgotten vote before its removal, and is still a
- * candidate.
+ * prevent this. But all other voters must confirm the leader, because this node may have forgotten its vote in an even later term. The
+ * candidate that got this vote could still win. Removed members are not asked, even if they do not know about their removal. Skipping them
+ * is unsafe only if a removed member got the forgotten vote before its removal, and is still a candidate.
  *
  * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} handles it on
  * the leader.
@@ -37,9 +36,9 @@ package io.balsa.consensus;
  *
  * <p>Suppose that a majority of the nodes has lost only the newest entries. Then perhaps no member knows that these nodes had those
  * entries. But a member may know that the entries are committed. So a node never votes for a candidate whose log ends before a commit index
- * that a member has reported. This rule also applies if the node itself is the candidate. Without a loss, such a candidate could not win
- * anyway. A node with such a short log still asks for votes, because the requests carry its commit index. Another node may need that index
- * to learn of a new membership.
+ * that a member has reported. This rule also applies if the node itself is the candidate. If no node had lost entries, such a candidate
+ * could not win anyway. A node with such a short log still asks for votes, because the requests carry its commit index. Another node may
+ * need that index to learn that a membership change is committed.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -56,11 +55,11 @@ final class LostEntries {
     private long voteFromIndex;
 
     private boolean isLeaderConfirmed;
-    /** Id of the read with which the other voters confirm the leader, 0 if there is none. */
+    /** Id of the read request that asks the other voters to confirm the leader (step 1); 0 if there is none. */
     private long requestId;
 
     private boolean isRequestOwed;
-    /** Index up to which entries were lost, if the loss was not reported to the caller yet; otherwise 0. */
+    /** Last index of a loss that is not reported to the caller yet. The value is 0 if there is no such loss. */
     private long unreportedIndex;
     /** Highest commit index that another member has reported since this node started. */
     private long committedElsewhereIndex;
@@ -114,8 +113,8 @@ final class LostEntries {
     }
 
     /**
-     * Ends the recovery if it is complete. Called before each change of the term, because step 2 of the recovery depends on the current
-     * term.
+     * Ends the recovery if it is complete. Called before each change of the term, because a new term would require a new committed entry
+     * (step 2).
      */
     void onTermEnd() {
         if (mayVote()) {
@@ -131,7 +130,7 @@ final class LostEntries {
 
     /**
      * Handles the confirmation of a read. Only the answer to this node's last request ends step 1 of the recovery. While that request is
-     * pending, the leader can confirm the requests of other recovering nodes without an answer from this node.
+     * pending, the leader does not wait for this node when it confirms the requests of other recovering nodes.
      *
      * @param index highest index that the leader may have committed by counting earlier acknowledgements from this node
      * @param leaderCommitIndex highest commit index that the leader has reported in other messages

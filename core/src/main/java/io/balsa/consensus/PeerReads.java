@@ -7,9 +7,9 @@ import io.balsa.consensus.progress.ProgressTracker;
  * The reads that followers have asked the leader to confirm (dissertation, 6.4). One slot per follower is sufficient, because the
  * confirmation of a read also confirms all earlier reads of that follower.
  *
- * <p>The leader confirms reads in rounds: in each round, the voters confirm that it is still the leader. Each slot contains the reads that
- * wait for a round and those in the current round. A request that arrives during a round waits for the next round, because the commit index
- * of the current round may be too old for that read.
+ * <p>The leader confirms reads in rounds: in each round, the voters confirm that it is still the leader. Each slot holds the reads of the
+ * current round, and the reads that wait for the next round. A request that arrives during a round waits for the next round, because the
+ * commit index of the current round may be too old for that read.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -72,8 +72,8 @@ final class PeerReads {
     /**
      * Answers the reads that were confirmed, by a quorum or by all other voters.
      *
-     * <p>A removed member gets no answer. It receives no more entries, so its reads might wait forever. Each answer would also make the
-     * member believe that it still has a leader.
+     * <p>A removed member gets no answer. It receives no more entries, so a confirmed read might wait forever for its index. Each answer
+     * would also make the member believe that it still has a leader.
      */
     boolean drain(
             final RaftOutput output,
@@ -100,9 +100,9 @@ final class PeerReads {
     }
 
     /**
-     * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). With only one silent voter,
-     * this is sufficient: a later leader needs the vote of at least one voter that has confirmed. Several silent voters might elect a
-     * leader among themselves. In that case, a majority must have confirmed as well.
+     * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). With only one silent voter, this
+     * is sufficient: a later leader needs the vote of at least one voter that has confirmed. With several silent voters, a majority must
+     * also have confirmed, because the silent ones might elect a leader among themselves.
      */
     private boolean isConfirmedByOthers(
             final long round, final long confirmedRound, final ProgressTracker tracker, final int ownSlot) {
@@ -114,8 +114,8 @@ final class PeerReads {
     }
 
     /**
-     * Returns the members that have lost entries and wait for a confirmation, see {@link LostEntries}. They answer no requests, and
-     * can no longer win an election with votes that they got earlier.
+     * Returns a mask of the members that have lost entries and wait until the leader is confirmed, see {@link LostEntries}. These members
+     * answer no requests, and cannot use earlier votes to win an election.
      */
     private long silentMask(final ProgressTracker tracker) {
         long mask = 0;

@@ -138,7 +138,10 @@ final class KvAccess {
         reads.answer(response, KvStatus.OK);
     }
 
-    /** Answers with the salt of a user. An unknown user also gets a salt, so that the response does not say which users exist. */
+    /**
+     * Answers with the password salt of a user. A salt is also returned for an unknown user, so the response does not reveal which users
+     * exist.
+     */
     void salt(final ResponseWriter response) {
         final byte[] name = value();
         final KvRights.User user = rights.users().get(new String(name, UTF_8));
@@ -196,7 +199,10 @@ final class KvAccess {
         describe(storedRights(), response);
     }
 
-    /** Answers with the rights of the current user. While the rights are not enabled, requests have no user. */
+    /**
+     * Answers with the rights of the current user. While the rights are not enabled, requests have no user, so the answer contains no users
+     * or roles.
+     */
     void describeOwn(final ResponseWriter response) {
         describe((rights.isEnabled() ? rights.of(currentUser) : KvRights.NONE).encode(), response);
     }

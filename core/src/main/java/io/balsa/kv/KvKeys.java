@@ -21,8 +21,8 @@ final class KvKeys {
 
     void put(final long index, final ResponseWriter response) {
         final boolean tooLarge = request.valueLength() > KvRequestLayout.MAX_VALUE_LENGTH;
-        // Look up the key only to check a condition or to reject the put. Otherwise the tree finds the key when it
-        // stores the value.
+        // Look up the key only to check a condition or to reject the put. A plain put skips this lookup, because the
+        // tree searches for the key when it stores the value.
         if (tooLarge || request.operation() != KvRequestLayout.PUT) {
             seek();
             final long found = store.current().version();

@@ -110,7 +110,8 @@ public final class KvPagedRead {
             try {
                 return new KvPagedRead(read).run(queries);
             } catch (final KvException e) {
-                // A later part of a local read can go to another node, which may not have the revision yet.
+                // The request for a later part of a local read can go to another node, which may not have the revision
+                // yet.
                 final boolean isLost = e.status() == KvStatus.COMPACTED || e.status() == KvStatus.FUTURE_REVISION;
                 if (!isLost || read.revision() > 0 || attempt == MOST_ATTEMPTS) {
                     throw e;
@@ -140,8 +141,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes to the value of the last record. If one transaction has set this value and then replaced it, a read at the
-     * transaction's revision does not find the value. The value then stays truncated.
+     * Adds the next bytes to the value of the last record. The value stays truncated if a single transaction has both set and replaced it:
+     * a read at that revision finds only the replacement.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;
@@ -166,7 +167,7 @@ public final class KvPagedRead {
         return valueEnd(found) < found.valueLength();
     }
 
-    /** Returns the offset in the whole value after the last byte that was read. */
+    /** Returns the offset of the first unread byte, counted from the start of the whole value. */
     private int valueEnd(final KvRecord found) {
         return read.valueOffset() + found.value().length;
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * Completes the result of a transaction whose records did not fit into one response.
  *
  * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So the remaining records of an
- * operation are read from the store's history, as they were directly after the earlier operations. To find that point, this class counts
+ * operation are read from the store's history, in the state directly after the earlier operations. To find that state, this class counts
  * changes: one for each put, and one for each deleted key.
  *
  * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
@@ -51,8 +51,8 @@ public final class KvPagedTxn {
     }
 
     /**
-     * Returns a read for each executed put, delete and read. If the result of an operation is already complete, the read for that operation
-     * sends no query.
+     * Returns a paged read that completes the result of each executed operation (put, delete or read). If a result is already complete, its
+     * paged read sends no query.
      */
     public List<KvPagedRead> reads() {
         return List.copyOf(reads);

@@ -40,7 +40,7 @@ public final class KvRead implements KvOperation {
         return new KvRead(range);
     }
 
-    /** Reads the records as they were at a revision. 0, the default, is the newest one. */
+    /** Reads the records as they were at a revision. The default, 0, means the newest revision. */
     public KvRead revision(final long atRevision) {
         revision = atRevision;
         return this;
@@ -141,8 +141,8 @@ public final class KvRead implements KvOperation {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);
         if (options[LIMIT] > 0) {
-            // The remaining limit never becomes 0, which would mean "no limit". A result that has reached its limit is
-            // not continued.
+            // The limit cannot drop to 0 ("no limit") here, because a result that has reached its limit is not
+            // continued.
             rest.options[LIMIT] -= records.size();
         }
         rest.flags = flags;

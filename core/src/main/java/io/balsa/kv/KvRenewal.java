@@ -53,8 +53,8 @@ public final class KvRenewal implements AutoCloseable {
     }
 
     private void renew() {
-        // Count the time to live from when the request is sent. The cluster may have renewed the lease long before the
-        // response arrives.
+        // Count the time to live from the sending of the request, because the cluster may have renewed the lease long
+        // before the response arrives.
         final long startNs = System.nanoTime();
         try {
             if (client.renewLease(leaseId)) {

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param roles permissions of each role, by its name
  */
 public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, List<Permission>> roles) {
-    /** Name of the role that may do everything. It needs no permissions. */
+    /** Name of the role that may do everything. This role needs no explicit permissions. */
     public static final String ROOT = "root";
-    /** The rights of a new store. */
+    /** The rights of a new store: not enabled, with no users and no roles. */
     public static final KvRights NONE = new KvRights(false, Map.of(), Map.of());
 
     /**
@@ -113,8 +113,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns the end of the range that a user may read or write, starting at a given key. The result is empty if there is no upper bound,
-     * and null if the given key is not permitted.
+     * Returns the key up to which a user may read or write all keys, starting at {@code key}. The result is empty if there is no upper
+     * bound, and null if the given key is not permitted.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /**
- * Formats a transaction as readable text. {@link KvBlockCheck} must have accepted the transaction.
+ * Formats a transaction as readable text. The transaction must already have passed {@link KvBlockCheck}.
  *
  * <p>Threading: one owner. Ownership: the buffer is borrowed for the call.
  */

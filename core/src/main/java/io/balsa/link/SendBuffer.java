@@ -13,7 +13,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>Threading: one owner. Ownership: appended frames are copied.
  */
 public final class SendBuffer extends SocketBuffer {
-    /** There is no room for the frame. */
+    /** Return value that means there is no room for the frame. */
     public static final int FULL = -1;
 
     private final FrameChecksum checksum = new FrameChecksum();

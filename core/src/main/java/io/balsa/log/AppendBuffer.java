@@ -37,8 +37,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The monitor is held during a write and, at the start of a segment, during two syncs. The sync thread may wait for the monitor. The
- * appender waits for it if the memory is full. The monitor is not held while the active segment's entries are synced.
+ * <p>The monitor is held during a write. The first write of a segment includes two syncs: of the previous segment, and of the new header.
+ * The sync thread may wait for the monitor. The appender waits for it if the memory is full. The monitor is not held while the active
+ * segment's entries are synced.
  */
 final class AppendBuffer {
     /**
@@ -67,7 +68,10 @@ final class AppendBuffer {
     private int base;
     private int end;
 
-    /** Creates a buffer that appends at the end of {@code segment}. Takes over the caller's pin of that segment. */
+    /**
+     * Creates a buffer that appends at the end of {@code segment}. The caller must have pinned that segment, and this buffer releases the
+     * pin.
+     */
     AppendBuffer(final int capacity, final LogSegment segment) {
         this.capacity = capacity;
         bytes = ByteBuffer.allocateDirect(capacity);
@@ -173,7 +177,7 @@ final class AppendBuffer {
      * Continues to append at the end of {@code other}, and takes over the caller's pin of that segment. Frames that were waiting are
      * discarded.
      *
-     * @param other a segment that was cut or is empty
+     * @param other a segment that was truncated or is empty
      */
     synchronized void restart(final LogSegment other) {
         release();

@@ -16,8 +16,8 @@ import java.nio.file.Path;
  * The file {@code origin} in the data directory. It stores the log's committed {@link Origin} (its random id). The origin is also in a log
  * entry, but that entry may have been deleted.
  *
- * <p>Older releases ignore the file. They may leave the file of an earlier node in place when they create a new data directory. So the file
- * counts as empty if it is damaged, missing or belongs to another directory. The next write replaces it.
+ * <p>Older releases ignore the file. They may leave the file of an earlier node in place when they create a new data directory. So a file
+ * that belongs to another directory counts as empty, and so does a damaged or missing file. The next write replaces it.
  *
  * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
  *
@@ -33,7 +33,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         return directory.resolve(FILE);
     }
 
-    /** Creates the file, so that a later write needs no disk space. */
+    /** Creates the file in advance, so that a later write needs no disk space. */
     static void prepare(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         final Path path = pathIn(directory);
         if (disk.exists(path)) {
@@ -65,7 +65,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            // Use the first intact slot. An intact slot 0 is at least as new as the last complete write.
+            // Use the first intact slot. Slot 0 holds at least the last completed write, unless it is damaged.
             for (int slot = 0; slot < TwoSlotFile.SLOTS; slot++) {
                 file.read(slot, record);
                 if (record.holds(OriginMarkDecoder.TEMPLATE_ID, header)) {

@@ -70,8 +70,8 @@ final class RangeReader {
     }
 
     /**
-     * Verifies a frame from a file. A follower would reject a damaged frame, and the leader would send it again forever. So this node must
-     * detect the damage itself.
+     * Verifies a frame from a file before it is sent. Otherwise a follower would reject a damaged frame, and this leader would resend it
+     * forever.
      */
     private int checkedLength(final LogSegment segment, final long index, final int offset, final int limit) {
         final DirectBuffer file = segment.buffer();

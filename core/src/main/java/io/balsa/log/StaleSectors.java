@@ -16,10 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Prepares the file of an old segment for reuse, without overwriting all of it.
  *
- * <p>A new file contains only zeroes, so recovery can see which sectors were never written. In a reused file, such a sector still has its
- * old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector as
- * zero if it still matches its checksum; see {@link SegmentImage}. Storing the checksums needs one read of the file, and writes one byte
- * for every 128 bytes of the file.
+ * <p>A new file contains only zeroes, so recovery can see which sectors were never written. In a reused file, an unwritten sector still has
+ * its old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector
+ * as zero if it still matches its checksum; see {@link SegmentImage}. To store the checksums, this class reads the file once, and writes
+ * one byte for every 128 bytes that it reads.
  *
  * <pre>
  *   0               4096                                    capacity               length of the file
@@ -34,7 +34,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one owner at a time.
  */
 final class StaleSectors {
-    /** Number of file bytes whose checksums fill one page. Checksums are written in whole pages, so the kernel need not read them first. */
+    /**
+     * Number of file bytes whose checksums fill one page. Checksums are written in whole pages, so the kernel need not read a page before
+     * writing it.
+     */
     static final int BYTES_PER_PAGE = SegmentLayout.PAGE_LENGTH / Integer.BYTES * SegmentLayout.SECTOR_LENGTH;
 
     /** Byte order of the checksums. */
@@ -74,7 +77,8 @@ final class StaleSectors {
     }
 
     /**
-     * Stores the checksums of sectors. The file must no longer be part of the log, because the checksums overwrite its last sectors.
+     * Stores the checksums of the sectors between two file offsets. The file must no longer be part of the log, because the checksums
+     * overwrite its last sectors.
      *
      * @param from a multiple of {@link #BYTES_PER_PAGE}
      * @param until end, exclusive

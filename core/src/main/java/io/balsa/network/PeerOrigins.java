@@ -12,12 +12,12 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects members whose logs come from another start of the cluster.
+ * Detects members whose logs come from a separate start of the cluster with empty directories.
  *
- * <p>Raft treats two entries as equal if their index and term are equal. This is true within a cluster. But suppose that a majority was
- * started again with empty directories, while another member still has the old log. Both logs then have an entry 1 of term 1, with
- * different content. To distinguish them, each log has an {@link Origin}, a random id. A node sends its own origin first on each
- * connection, and again if it changes:
+ * <p>Raft treats two entries as equal if their index and term are equal. This holds as long as all logs have a common history. But suppose
+ * that a majority was started again with empty directories, while another member still has the old log. Both logs then have an entry 1 of
+ * term 1, with different content. To distinguish them, each log has an {@link Origin}, a random id. A node sends its own origin first on
+ * each connection, and again if it changes:
  *
  * <pre>
  *   this node's     the peer's           relation
@@ -48,7 +48,7 @@ public final class PeerOrigins implements OriginRules {
     /**
      * Creates the list of peers, whose origins are still unknown.
      *
-     * @param own this node's origin
+     * @param own the origin (random id) of this node's log
      */
     public PeerOrigins(final int nodeId, final RaftStatus raft, final LogOrigin own) {
         this.nodeId = nodeId;
@@ -57,8 +57,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns a transport that sends this node's origin before any other message. Nodes from another start of the cluster get only the
-     * origin.
+     * Returns a transport that sends the origin (random id) of this node's log before any other message. Nodes from a separate start of the
+     * cluster get only the origin.
      */
     public Transport guard(final Transport transport, final int groupId) {
         return new OriginTransport(transport, groupId, own, this);
@@ -109,26 +109,29 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether a peer's log has the same origin as this node's log, as far as this node knows. Only then are the peer's indexes
-     * meaningful for this node.
+     * Returns whether a peer's log has the same origin (random id) as this node's log, as far as this node knows. Only then are the peer's
+     * indexes meaningful for this node.
      */
     public boolean isSame(final int peerId) {
         final PeerOrigin peer = peer(peerId);
         return peer == null || peer.kinship() == Kinship.SAME;
     }
 
-    /** Returns the origin of a member's log, or {@link Origin#NONE} if that origin is not committed. */
+    /** Returns the origin (random id) of a member's log, or {@link Origin#NONE} if that origin is not committed. */
     public Origin committedOriginOf(final int memberId) {
         final PeerOrigin peer = peer(memberId);
         return peer != null && peer.isCommitted() ? peer.origin() : Origin.NONE;
     }
 
-    /** Returns whether a member and this node have the same committed origin. Their logs then belong together permanently. */
+    /**
+     * Returns whether a member and this node have the same committed origin (the log's random id). If so, their logs are permanently copies
+     * of the same log.
+     */
     public boolean sharesCommittedOrigin(final int memberId) {
         return own.isCommitted() && committedOriginOf(memberId).number() == own.committedNumber();
     }
 
-    /** Returns whether a member has said that it knows no origin. */
+    /** Returns whether a member has reported that it knows no origin (random id) for its log. */
     public boolean knowsNoOrigin(final int memberId) {
         final PeerOrigin peer = peer(memberId);
         return peer != null && peer.hasSpoken() && !peer.origin().isKnown();
@@ -160,9 +163,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether this node already knows a different leader of the same term, whose log has a different origin.
-     * Each start of the cluster elects its own leaders. A node without a committed origin may get messages from both
-     * leaders. That node keeps following the first leader.
+     * Returns whether this node already knows a different leader of the same term, whose log has a different origin (random id). Two such
+     * leaders can exist if the cluster was started twice with empty directories. A node without a committed origin may hear from both, and
+     * keeps following the first.
      */
     private boolean isRival(final int leaderId, final long leaderTerm) {
         final int knownId = raft.leaderId();
@@ -173,8 +176,7 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns the random number that identifies the origin of a member's log. For a peer, this is the origin that it has sent on its
-     * current connection.
+     * Returns the random id (the origin) of a member's log. For a peer, this is the id that the peer has sent on its current connection.
      */
     public long numberOf(final int memberId) {
         if (memberId == nodeId) {
@@ -208,9 +210,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether this node's log has the peer's term at an index where the two logs must differ because of their different origins. If
-     * the index is beyond this node's log, the last entry of this log is compared instead. If that entry has the given term, the core would
-     * wrongly assume that the peer has the same entry.
+     * Returns whether a peer's index and term match this node's log only by accident: the logs have different origins, so the entries must
+     * differ. The core would wrongly assume that the peer has the same entry. If the index is beyond this node's log, the last entry of
+     * this log is compared instead.
      */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());

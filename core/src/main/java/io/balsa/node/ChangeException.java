@@ -52,7 +52,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /**
-     * The change was rejected because a node is not available, and the remaining voters would have no majority without it.
+     * The change was rejected because the voters after the change would need an unavailable node for their majority.
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
      */
@@ -106,7 +106,7 @@ public final class ChangeException extends RuntimeException {
                 Refusal.NOT_LEADER);
     }
 
-    /** The outcome is unknown: the change is in the log, and another leader decides whether it stays there. */
+    /** The outcome is unknown: the change is in the log, but a later leader may still remove it. */
     static ChangeException unknown(final String what, final int nodeId, final String why) {
         return new ChangeException(
                 what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why

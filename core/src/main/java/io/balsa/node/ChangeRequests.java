@@ -88,9 +88,9 @@ final class ChangeRequests {
     }
 
     /**
-     * Delays a change while the state of this leader may be outdated, because the permission check needs the current state. After a
-     * restart, the state may not contain any users yet. The client repeats the request. A leadership transfer is not delayed, because it
-     * may be the only way to replace a leader that cannot commit.
+     * Tells the client to retry while this leader's state may be outdated, because the permission check needs the current state. For
+     * example, after a restart the state may not contain any users yet. A leadership transfer is not delayed, because it may be the only
+     * way to replace a leader that cannot commit.
      */
     private @Nullable Outcome delay(final int operation) {
         if (operation == ClusterOperation.LEAD.value()) {
@@ -141,8 +141,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Removes a node. If that node is the leader, it first transfers its leadership, and the next leader removes it. So the cluster does
-     * not have to wait an election timeout for a new leader. If the removal is not allowed, the leader stays leader.
+     * Removes a node. If that node is the leader, it first transfers its leadership, and the next leader removes it. The transfer saves the
+     * cluster from waiting an election timeout for a new leader. If the removal is not allowed, the leader stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);

@@ -104,8 +104,8 @@ final class ClientRequests implements IngressHandler {
     int startCycle() {
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
-            // A timer is due, but the log has no room for the entry that makes it expire. Mark the disk as full, as for
-            // a rejected write. So another node becomes leader even if no client writes anything.
+            // A timer is due, but the log has no room for its time entry. Mark the disk as full, as for a rejected
+            // write. This makes the leader hand over its leadership, even if no client writes.
             hasRoom(clock.entryBytes());
         }
         return count;
@@ -350,8 +350,7 @@ final class ClientRequests implements IngressHandler {
         if (isRefused) {
             missedBytes = Math.max(missedBytes, frameBytes);
         }
-        // This entry may fit although a longer one was rejected. The disk counts as full until the longer one fits,
-        // too.
+        // The disk counts as full until the longest rejected entry fits, even if the current entry fits.
         final boolean full = isRefused || (diskFull && !log.canTake(missedBytes));
         if (full != diskFull) {
             diskFull = full;

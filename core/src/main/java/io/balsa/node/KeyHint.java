@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
  * <p>Threading: stateless.
  */
 public final class KeyHint {
-    /** Matches the id of a member. An id is mistaken for a key if the members list continues on a new line and the backslash is missing. */
+    /**
+     * Matches the id of a member. The parser reads an id as a key if the list {@code members} continues on a new line without a backslash.
+     */
     private static final Pattern MEMBER_ID = Pattern.compile("[0-9]+");
 
     /** Matches the characters that start a comment or a section in other file formats. */

@@ -265,7 +265,7 @@ final class NodeEvents {
         log(System.Logger.Level.INFO, "node {0} uses an announced address: member={1}", nodeId, member);
     }
 
-    /** @param isAnswered whether this node corrects the other members by announcing its own address again */
+    /** @param isAnswered whether this node announces its own address again, to replace the wrong one on the other members */
     static void otherAddressAnnounced(final Member self, final String other, final boolean isAnswered) {
         log(
                 System.Logger.Level.WARNING,

@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
  * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
  * least as new as the recorded time. This recorded time is called the <em>proof</em>. All queries use the proof until it is too old. The
- * node renews the proof when it has reached half the maximum age, so queries normally do not wait.
+ * node renews the proof at half the maximum age, so queries normally do not wait.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -25,11 +25,11 @@ final class StateProof {
     private final Transport transport;
     private final ApplyAgent apply;
 
-    /** Whether this node has obtained a proof since it started. */
+    /** Whether {@code provenAtNs} has been set since this node started. */
     private boolean isProven;
     /** The proof: the state contains everything that was committed up to this time. */
     private long provenAtNs;
-    /** Id of the read that the core must confirm for the next proof, {@link #NONE} if there is none. */
+    /** Id of the pending read whose confirmation will prove that the state is fresh; {@link #NONE} if no read is pending. */
     private long askedReadId = NONE;
 
     private long askedAtNs;
@@ -46,10 +46,10 @@ final class StateProof {
     }
 
     /**
-     * Returns whether the leader, which may be this node, can confirm reads. With older versions of the peer protocol, a follower cannot
-     * ask its leader to confirm a read. A node that has lost entries is not allowed to ask until all other voters have confirmed who the
-     * leader is. That can take long, so clients should use another node. A leader confirms no reads while it cannot commit an entry of its
-     * term, for example because other disks are full.
+     * Returns whether the leader, which may be this node, can confirm reads. The result is false in three cases. First, the leader's peer
+     * protocol is too old for follower reads. Second, this follower has lost entries, and waits until all other voters have confirmed the
+     * leader. That can take long, so clients should use another node. Third, the leader has confirmed no reads for a long time, for example
+     * because full disks keep it from committing an entry of its term.
      */
     boolean canAsk() {
         return !isOverdue
@@ -84,7 +84,7 @@ final class StateProof {
     }
 
     /**
-     * Returns whether the lease allows an answer now. The first query that accepts a lease turns on the renewal of the lease. From then on,
+     * Returns whether the leader's lease allows an answer now. The first query that accepts a lease enables lease renewal. From then on,
      * each heartbeat renews the lease, so queries need no messages of their own.
      */
     private boolean isLeaseEnough(final long nowNs) {

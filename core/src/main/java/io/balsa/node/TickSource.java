@@ -4,7 +4,7 @@ package io.balsa.node;
  * Produces ticks from a monotonic clock.
  *
  * <p>After a pause of the process, this class produces only one tick, and skips the missed ones. With many ticks at once, the node would
- * conclude that the leader had been silent for a long time. In fact, the node itself was not listening.
+ * conclude that the leader had been silent for a long time. In fact, the node itself was paused.
  *
  * <p>Threading: one owner.
  */

@@ -53,7 +53,7 @@ final class WaitingReads {
     }
 
     /**
-     * Rejects requests that were already waiting for a leader's confirmation at the previous call of this method; see
+     * Rejects requests that have waited for a leader's confirmation since before the previous call of this method; see
      * {@link ReadQueue#refuseOverdue}. The node then accepts no further reads until a leader confirms a read.
      */
     void refuseOverdue() {

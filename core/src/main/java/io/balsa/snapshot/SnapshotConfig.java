@@ -5,8 +5,8 @@ import io.balsa.codec.StoredRecord;
 /**
  * The settings of snapshots.
  *
- * @param chunkLength length of the chunks in new files in bytes, from {@value #MIN_CHUNK_LENGTH} to {@value #MAX_CHUNK_LENGTH}, a multiple
- *     of a sector. A chunk is checked, requested and sent as one unit
+ * @param chunkLength bytes per chunk in new files, from {@value #MIN_CHUNK_LENGTH} to {@value #MAX_CHUNK_LENGTH}; must be a multiple of the
+ *     sector size. A chunk is checked, requested and sent as one unit
  * @param retainedCount number of snapshots to keep, including the newest one, at least 1
  * @param sendBytesPerSecond maximum bandwidth for sending snapshots to all nodes together, at least {@code chunkLength}
  */

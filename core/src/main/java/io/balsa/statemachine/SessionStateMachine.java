@@ -9,9 +9,8 @@ package io.balsa.statemachine;
  * all nodes. The rules of {@link #apply} for determinism and exceptions also hold for these calls. The session opens or ends even if the method
  * throws an exception.
  *
- * <p>Closing a client also closes its session. If the client's process or connection ends without that call, the
- * session remains open. The client can then reconnect and continue the session. To release something after a time, use
- * a {@link TimedStateMachine} as well.
+ * <p>Closing a client also closes its session. If the client's process or connection ends without closing the client, the session remains
+ * open. The client can then reconnect and continue the session. To release something after a time, use a {@link TimedStateMachine} as well.
  */
 public interface SessionStateMachine extends StateMachine {
     /**

@@ -131,8 +131,8 @@ record PemFiles(Path certificate, Path key, Path authorities) {
     }
 
     /**
-     * Checks that the private key matches the public key, by verifying a signature. The keys can fail to match while the files are being
-     * replaced.
+     * Checks that the private key matches the public key, by verifying a signature. A mismatch can occur while an operator replaces the
+     * files.
      */
     private static void checkPair(final PrivateKey privateKey, final PublicKey publicKey)
             throws GeneralSecurityException {

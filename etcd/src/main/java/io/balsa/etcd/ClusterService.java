@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service {@code etcdserverpb.Cluster}: the members of the cluster.
  *
- * <p>The ids of the members are the node ids of Balsa. A node that is not in the settings becomes a learner first. It has no name and no
- * address until it has started and announced its address.
+ * <p>The ids of the members are the node ids of Balsa. A new node that is not listed in the settings is first added as a learner. It has no
+ * name and no address until it has started and announced its address.
  */
 final class ClusterService {
     private static final String NAME = "etcdserverpb.Cluster/";

@@ -75,7 +75,8 @@ final class ElectionService {
 
     private CompletableFuture<CampaignResponse> campaign(final ApiCall<?> call, final CampaignRequest request) {
         call.expectLongWait();
-        // Keep only the name. A reference to the request would keep its value in memory while the candidate waits.
+        // Keep only the name. A reference to the request would keep the candidate's proposed value in memory during the
+        // wait.
         final byte[] name = request.name();
         return ApiMethod.cancelling(
                 locks(call).acquire(name, request.lease(), request.value()),

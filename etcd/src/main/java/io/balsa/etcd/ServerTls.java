@@ -61,7 +61,7 @@ final class ServerTls {
         final Path key = file(properties, KEY);
         final boolean checksClients = properties.containsKey(AUTHORITIES);
         // If no certificate authorities are configured, no client is asked for a certificate. The server's own
-        // certificate is then only a placeholder for the authorities.
+        // certificate is then passed as an unused placeholder for the authorities' file.
         final Path authorities = checksClients ? file(properties, AUTHORITIES) : certificate;
         try {
             return new ServerTls(

@@ -118,8 +118,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns the difference between arm B and arm A. Returns {@code null} if arm A has uncommitted changes, is a saved baseline, or has
-     * the same commit as arm B.
+     * Returns the difference between the new build (arm B) and the old build (arm A). Returns {@code null} if arm A has uncommitted
+     * changes, is a saved baseline, or has the same commit as arm B.
      */
     private static @Nullable Against against(final ComparisonRecord found, final List<ForkRecord> forks) {
         final Environment other = found.armA().environment();

@@ -31,7 +31,7 @@ public class RaftRsBenchmark {
     private static final RaftConfig CONFIG_WITHOUT_PRE_VOTE =
             CONFIG.toBuilder().preVote(false).build();
 
-    /** The group of the new node. */
+    /** The Raft group of the node that the benchmark creates. */
     @State(Scope.Thread)
     public static class Group {
         /** The voters and learners of the group. */
@@ -47,7 +47,7 @@ public class RaftRsBenchmark {
         }
     }
 
-    /** The reason for a campaign. */
+    /** Why a node starts an election. */
     public enum Campaign {
         /** The node heard from no leader, and first asks whether it could win (pre-vote). */
         PRE_ELECTION,
@@ -57,14 +57,14 @@ public class RaftRsBenchmark {
         TRANSFER
     }
 
-    /** A group in which a node campaigns. */
+    /** A group in which a node starts an election. */
     @State(Scope.Thread)
     public static class Electorate {
         /** The voters and learners of the group. */
         @Param({"3+1", "5+2", "7+3"})
         public String members;
 
-        /** The reason for the campaign. */
+        /** Why the node starts an election. */
         @Param
         public Campaign campaign;
 
@@ -95,7 +95,7 @@ public class RaftRsBenchmark {
         return new Raft(CONFIG, RecoveredState.empty(group.membership));
     }
 
-    /** {@code Raft::campaign}: creates a node that campaigns. */
+    /** {@code Raft::campaign}: creates a node and starts an election. */
     @Benchmark
     public Raft raftCampaign(final Electorate electorate) {
         final boolean asksFirst = electorate.campaign == Campaign.PRE_ELECTION;

@@ -4,8 +4,8 @@ package io.balsa.bench.load;
  * The schedule of an open loop: a rate, and the gaps between commands. The gaps are either equal or random. Random gaps
  * imitate independent users.
  *
- * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it each have their own
- * copy, and share no state.
+ * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it can follow the same
+ * schedule without sharing state.
  *
  * @param ratePerSecond mean rate per second, at least 1
  * @param seed seed of POISSON gaps, 0 for CONSTANT; the same seed gives the same gaps

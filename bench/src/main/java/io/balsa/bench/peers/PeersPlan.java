@@ -41,7 +41,7 @@ public record PeersPlan(
     /** Approximate speed at which a system fills a key-value store. */
     private static final double KEYS_PER_SECOND = 50_000;
 
-    /** Returns the name under which Balsa takes part in this run. */
+    /** Returns the system name that stands for Balsa in this run. */
     public String balsa() {
         return systems.get(0);
     }

@@ -16,7 +16,7 @@ record Candidate(String name, Map<String, Level> changes) {
         return new Candidate(name, Map.of());
     }
 
-    /** Returns the labels of the changes, by the name of the factor. */
+    /** Returns a map from the name of each changed setting to the label of its new value. */
     Map<String, String> labels() {
         final Map<String, String> labels = new LinkedHashMap<>();
         changes.forEach((factor, level) -> labels.put(factor, level.label()));

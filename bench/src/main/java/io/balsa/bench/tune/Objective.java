@@ -37,7 +37,7 @@ public enum Objective {
             return Math.log(figures.cpuMicrosPerCommand());
         }
     },
-    /** The three figures above with equal weight. The cost is the mean of their costs. */
+    /** Throughput, p99.9 and processor time with equal weight. The cost is the mean of their costs. */
     BALANCED("balanced", "mean of all three") {
         @Override
         double cost(final Figures figures) {
@@ -63,8 +63,8 @@ public enum Objective {
     abstract double cost(Figures figures);
 
     /**
-     * Formats a difference of two costs as a change of the figure in percent. For example, {@code +4.7%} means more commands per second for
-     * the throughput, and more time for the other figures.
+     * Formats a difference of two costs as a change of the figure in percent. A positive value such as {@code +4.7%} means a higher figure:
+     * more commands per second, or more time.
      */
     public String change(final double cost) {
         return Percent.signed(cost);

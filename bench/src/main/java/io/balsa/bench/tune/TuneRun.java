@@ -107,7 +107,7 @@ public final class TuneRun {
         }
     }
 
-    /** Runs the search on the given arena, and writes all files except {@code env.json}. */
+    /** Runs the search, using {@code arena} for its trials. Writes all files except {@code env.json}. */
     TuningRecord search(
             final SearchSpace space, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
             throws IOException, InterruptedException {
@@ -178,7 +178,7 @@ public final class TuneRun {
                 space.profile(candidate).jvmArguments());
     }
 
-    /** Describes the circumstances of the search. The text is meant to be the last part of a sentence. */
+    /** Returns a phrase that names the command, machine, JVM and commit of the search. It fits at the end of a sentence. */
     private String circumstances() {
         return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the profile to improve
  * @param name name of the profile to write
  * @param load load of each trial
- * @param screenError standard error of a setting's measured effect in the first step of the search, the screen
+ * @param screenError standard error of a setting's effect in the first step of the search (called the screen)
  * @param screenMargin noise threshold of the screen: a larger effect counts as real
  * @param winner best combination of settings in the second step, the race; null if there was no winner
  * @param verdicts verdicts of the third step, which measures the winner again. The verdict on the objective comes first. Empty without a

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes Jackson write the class name of each object of a sealed interface, unless annotations say how to distinguish the classes. */
+/** Makes Jackson write the class name for each value of a sealed interface. Annotations that define type information take precedence. */
 final class SealedTypes extends JacksonAnnotationIntrospector {
     private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.construct(
             JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, "@type", null, false, null, null);

@@ -82,9 +82,9 @@ public final class Comparison {
     }
 
     /**
-     * Continues a comparison of the same two builds and judges all of its forks. Each further judgement is another chance of a false alarm.
-     * So each one uses a lower error rate than the one before; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects
-     * the benchmarks that run again.
+     * Continues a comparison of the same two builds and judges all of its forks. Each repeated judgement adds a risk of a false alarm. So
+     * each judgement uses a lower error rate than the previous one; see {@link io.balsa.compare.verdict.Question}. {@link Continuation}
+     * selects the benchmarks that run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {
@@ -104,7 +104,7 @@ public final class Comparison {
         return judge(next.record(), session.forks());
     }
 
-    /** Runs two identical arms and a slower arm in turns. Only the two identical arms are judged. */
+    /** Makes a recording: runs two arms with identical code and a slower arm in turns. Only the identical arms are judged. */
     public ComparisonRecord record(final RecordedArms arms, final int blocks, final Progress progress)
             throws IOException, InterruptedException {
         final ForkSession session = session(progress);

@@ -92,8 +92,7 @@ public final class PressureProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // Sum only the first threads of the list, which ran or were ready to run for the longest time. They are assumed
-        // to be the benchmark's threads.
+        // Sum only the busiest threads, which come first in the list. They are assumed to be the benchmark's threads.
         results.add(scalar(
                 QUEUED,
                 given.stream()
@@ -141,7 +140,7 @@ public final class PressureProfiler implements InternalProfiler {
                 .toList();
     }
 
-    /** Returns the two counters of a {@link Schedule} for all threads. Compiler threads count as 0. */
+    /** Returns the two counters of a {@link Schedule} for all threads. The counters of JIT compiler threads are reported as 0. */
     private static ThreadCounts schedules() {
         final ThreadCounts all = new ThreadCounts();
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(TASKS)) {
@@ -194,7 +193,7 @@ public final class PressureProfiler implements InternalProfiler {
         }
     }
 
-    /** Returns the total processor ticks for each activity, as listed in the first line of {@code /proc/stat}. */
+    /** Returns the processor ticks for each state (user, system, idle and so on), as listed in the first line of {@code /proc/stat}. */
     private static long[] ticks() {
         final long[] ticks = new long[LAST_FIELD];
         try {

@@ -6,12 +6,12 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Finds the points at which a series of values moves to a new level. A level is a typical value that lasts for some time. This class is
- * used for the warm-up of a fork, and for figures over commits.
+ * Finds the points at which a series of values moves to a new level. A level is a typical value that lasts for some time. The series are
+ * the warm-up times of a fork, and the results of successive commits.
  *
  * <p>The method is optimal partitioning (Jackson et al. 2005). It cuts the series into segments so that the total cost is lowest. Each cut adds
- * a penalty to the cost. PELT (Killick, Fearnhead, Eckley 2012) would find the same result, and is faster only for series that are longer
- * than those here.
+ * a penalty to the cost. The PELT algorithm (Killick, Fearnhead, Eckley 2012) would find the same result, but it is faster only for long
+ * series.
  *
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
  * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
@@ -79,7 +79,7 @@ public final class ChangePoints {
             steps[i] = Math.abs(series[i + 1] - series[i]);
         }
         final double median = Median.withDefaults().evaluate(steps.clone());
-        // If more than half of the steps are 0, the median is useless. Use the smallest step above 0, which shows the
+        // If more than half of the steps are 0, their median is 0. Then use the smallest step above 0, which shows the
         // resolution of the clock.
         final double step = median > 0
                 ? median

@@ -1,7 +1,7 @@
 package io.balsa.compare.verdict;
 
 /**
- * The margin of a verdict, as it is saved. The values are natural logarithms of ratios.
+ * The margin (the accepted slowdown) of a verdict, in its saved form. The values are natural logarithms of ratios.
  *
  * @param change a significant effect is reported as a change if its estimate is larger than this value
  * @param equality if the whole interval of an effect is below this value, the benchmark counts as not slower; equal to {@code change},

@@ -39,15 +39,15 @@ public interface Quantity {
     }
 
     /**
-     * Estimates the effect of B against A from forks that took turns. There must be at least {@link SignedRank#fewestPairs} pairs for this
-     * confidence.
+     * Estimates how build B differs from build A, from forks that took turns. There must be at least {@link SignedRank#fewestPairs} pairs
+     * for this confidence.
      */
     default Estimate paired(final ForkPairs pairs, final double confidence) {
         return SignedRank.of(pairs.logRatios(this), confidence);
     }
 
     /**
-     * Estimates the effect of B against A from forks that did not run together. Both arms must have enough forks, see
+     * Estimates how build B differs from build A, from forks that did not run together. Both arms must have enough forks, see
      * {@link RankSum#enough}.
      */
     default Estimate unpaired(final List<ForkRecord> armA, final List<ForkRecord> armB, final double confidence) {

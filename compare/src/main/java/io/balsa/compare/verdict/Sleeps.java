@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Detects new code that sleeps where the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles
- * do not show it either, because other processes cause longer delays than such a sleep. But a thread that only computes never sleeps, so
- * counting the sleeps reveals the change.
+ * Detects new code that sleeps where the old code did not. If only one operation in a thousand sleeps, the mean time hardly changes. High
+ * percentiles do not show it either, because other processes cause longer delays than such a sleep. But a thread that only computes never
+ * sleeps, so counting the sleeps reveals the change.
  */
 final class Sleeps {
     /** Minimum number of sleeps per second. Fewer sleeps are ignored, because the benchmark's code may not be their cause. */
@@ -24,7 +24,7 @@ final class Sleeps {
 
     private Sleeps() {}
 
-    /** Returns the verdicts. A benchmark that sleeps in B but not in A is reported as regressed. */
+    /** Returns the given verdicts, changed to "regressed" for each benchmark that sleeps in the new build but not in the old one. */
     static List<Verdict> overrule(final List<Verdict> verdicts, final List<ForkPairs> compared) {
         final List<Verdict> judged = new ArrayList<>(verdicts);
         for (final ForkPairs pairs : compared) {

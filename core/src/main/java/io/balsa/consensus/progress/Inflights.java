@@ -1,8 +1,8 @@
 package io.balsa.consensus.progress;
 
 /**
- * The append messages that were sent to a follower and not acknowledged yet. Their number and their bytes are limited. The last message may
- * exceed the byte limit.
+ * The append messages that were sent to a follower and not acknowledged yet. Their number and their bytes are limited. The message that
+ * reaches the byte limit may exceed it.
  *
  * <p>Threading: the owner of the core. The ring buffer grows only if necessary, to save memory: a process may run many Raft groups, most of
  * them idle.
@@ -47,7 +47,7 @@ final class Inflights {
         totalBytes = 0;
     }
 
-    /** Adds a message with entries up to {@code lastIndex}. The limits must not be reached yet. */
+    /** Adds a message with entries up to {@code lastIndex}. The caller must check first that no limit is reached. */
     void add(final long lastIndex, final long messageBytes) {
         if (count == lastIndexes.length) {
             final int longer = Math.min(Math.max(2 * count, LEAST_LENGTH), Math.max(maxCount, count + 1));

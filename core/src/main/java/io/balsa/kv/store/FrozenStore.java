@@ -7,7 +7,7 @@ import java.util.List;
  * A snapshot of a {@link RevisionStore}, which another thread can read while the store changes; see {@link FrozenTree}.
  *
  * @param isPlain whether the store contains only keys, values and versions, like a store in Balsa's first releases, which had no revisions
- * @param pages pages of the history that are kept
+ * @param pages the pages with the history that the store still keeps
  */
 record FrozenStore(
         boolean isPlain,

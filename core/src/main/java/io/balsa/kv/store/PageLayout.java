@@ -131,7 +131,7 @@ final class PageLayout {
         page.putLong(slotOffset(slot) + SLOT_HEAD_OFFSET, head, ORDER);
     }
 
-    /** Writes a slot without its head. */
+    /** Writes all fields of a slot except {@code head}, the copy of eight key bytes. */
     static void slot(
             final MutableDirectBuffer page,
             final int slot,

@@ -21,15 +21,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Finds, inserts, resizes and removes cells in a leaf or inner page. A cell is a key with a payload.
  *
- * <p>The caller must check {@link #fits} first. The space of removed cells is reclaimed when it is needed.
+ * <p>The caller must check {@link #fits} first. The space of removed cells is reclaimed only when a page needs that space.
  *
  * <p>Threading: one thread. Ownership: pages and keys are borrowed for the call; the key must not point into the page that is changed.
  */
 final class SlottedPage {
     private static final int NO_SLOT = -1;
     /**
-     * If a page has at most this many slots, a search scans them in order until it reaches the head of the wanted key. The processor can
-     * then load the slots in parallel. A binary search would have to wait for each load in turn.
+     * If a page has at most this many slots, a search scans them linearly. The processor can then load the slots in parallel. A binary
+     * search would have to wait for each load in turn.
      */
     private static final int MOST_SCANNED_SLOTS = 64;
 
@@ -68,8 +68,8 @@ final class SlottedPage {
         }
         final int prefix = prefixLength(page);
         final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
-        // Now check that the key really starts with the page's shared prefix. Every cell contains that prefix. Read the
-        // prefix from the cell that the caller usually reads next, to avoid an extra cache miss.
+        // Now check that the key really starts with the page's shared prefix. Any cell contains that prefix, so use the
+        // cell that the caller usually reads next. This saves a cache miss.
         final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
         final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
         if (common == prefix) {
@@ -221,7 +221,10 @@ final class SlottedPage {
         garbage(page, 0);
     }
 
-    /** Sets the head of a new slot. If the new key does not have the shared prefix, the prefix gets shorter, and all heads change. */
+    /**
+     * Sets a new slot's head: the eight key bytes after the page's shared prefix. If the new key lacks that prefix, the prefix gets
+     * shorter, and all heads change.
+     */
     private static void updateHead(final UnsafeBuffer page, final int slot) {
         final int neighbour = slot == 0 ? 1 : 0;
         final int prefix = prefixLength(page);
@@ -267,8 +270,8 @@ final class SlottedPage {
             final int headEnd) {
         final int slotLength = keyLength(page, slot);
         if (Math.min(slotLength, length) <= headEnd) {
-            // The shorter key ends within its head, and the heads are equal. So the longer key starts with the shorter
-            // one, and the lengths decide the order.
+            // The heads (key bytes copied into the slot) are equal, and the shorter key has no bytes after its head. So
+            // it is a prefix of the longer key, and the lengths decide the order.
             return Integer.compare(slotLength, length);
         }
         return KeyOrder.compare(

@@ -37,8 +37,8 @@ final class ClusterSurvey {
     }
 
     /**
-     * Time limit for the answer of a node in a local folder. It is short, because these nodes are on this machine, and a node that hangs
-     * must not delay the command for long.
+     * Time limit for the answer of a node whose folder is on this machine. It is short, because a local node that hangs must not delay the
+     * command for long.
      */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -132,7 +132,7 @@ final class ClusterSurvey {
         }
     }
 
-    /** Returns a sentence for each member that could not be asked, because the leader has no address for it. */
+    /** Returns a message for each member that was not asked because the leader has no address for it. */
     List<String> notesOnMissingAddresses() {
         return withoutAddress.stream()
                 .map(nodeId -> "Node " + nodeId

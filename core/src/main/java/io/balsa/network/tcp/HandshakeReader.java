@@ -94,7 +94,10 @@ final class HandshakeReader {
         return bytes.limit();
     }
 
-    /** Returns whether the message has this type and this SBE block length. That length is the same in every protocol version. */
+    /**
+     * Returns whether the message has this type and this SBE block length. The block length of a handshake message is the same in every
+     * protocol version.
+     */
     boolean is(final int templateId, final int blockLength) {
         return PeerMessage.templateId(buffer, 0) == templateId
                 && PeerMessage.blockLength(buffer, 0) == blockLength

@@ -320,7 +320,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     private boolean take(final DirectBuffer buffer, final int offset, final int length) {
-        // A keep-alive is the shortest message. So a longer message is passed on without reading its type.
+        // A message longer than a keep-alive cannot be one, so pass it on without reading its type.
         if (length > KEEP_ALIVE_LENGTH) {
             return handler.onFrame(peerId, buffer, offset, length);
         }

@@ -138,8 +138,7 @@ final class SendQueue {
 
     private void remove(final int count) {
         length -= count;
-        // If the queue is empty, it starts again at the front. So the data usually does not wrap around the end of the
-        // ring.
+        // An empty queue restarts at offset 0. So the data usually does not wrap around the end of the ring.
         head = length == 0 ? 0 : wrapped(head + count);
     }
 

@@ -62,8 +62,8 @@ public final class FlightEvents {
     }
 
     /**
-     * Returns whether the Flight Recorder was started. The first use of an event class loads much of the recorder's code. Without this
-     * check, this loading would pause a node at its first election, even if nothing is recorded.
+     * Returns whether the Flight Recorder was started. The check avoids using event classes when nothing is recorded. Their first use loads
+     * much of the recorder's code, which would pause a node at its first election.
      */
     private static boolean isRecorderStarted() {
         return IS_AVAILABLE && FlightRecorder.isInitialized();

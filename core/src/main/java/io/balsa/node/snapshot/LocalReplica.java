@@ -7,7 +7,8 @@ import io.balsa.log.SegmentedLog;
 import io.balsa.snapshot.SnapshotStore;
 
 /**
- * The parts that hold this node's copy of the replicated data. A snapshot is taken from them, and a received snapshot changes all of them.
+ * The parts that hold this node's copy of the replicated data. The node takes its snapshots from these parts. Installing a received
+ * snapshot changes all of them.
  *
  * @param raft knows the terms of the entries, and the membership
  * @param log contains the entries

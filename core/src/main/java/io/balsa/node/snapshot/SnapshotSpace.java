@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * be compacted.
  *
  * <ul>
- *   <li>The node starts the next snapshot before the log has used that space. The node assumes that the state grows by at most as many
- *       bytes as the log does. The log may use half of the space that the snapshot does not need. The other half is kept for the entries
- *       that arrive while the snapshot is written.
+ *   <li>The node starts the next snapshot while there is still space for it. The node assumes that the state grows by at most as many bytes
+ *       as the log does. Until the snapshot starts, the log may use half of the space that the snapshot does not need. The other half is
+ *       kept for the entries that arrive while the snapshot is written.
  *   <li>If the log grows beyond these limits, or if other programs use the space, the log is not allowed to create a new file. But the log
  *       may always create its second file, because a log with one file cannot be compacted.
  * </ul>
@@ -50,8 +50,8 @@ final class SnapshotSpace implements Agent {
     private final LongSupplier stateIndex;
     private long lookedNs;
     /**
-     * The snapshot that was the newest one when the free space was last checked. {@code isPossible} tells whether the disk has had room for
-     * a second snapshot at any time since this snapshot was taken.
+     * The newest snapshot at the last check of the free space. {@code isPossible} is true if the disk has had room for a second snapshot at
+     * any time since this one was taken.
      */
     private volatile @Nullable SnapshotFile last;
 
@@ -87,7 +87,7 @@ final class SnapshotSpace implements Agent {
     }
 
     /**
-     * Returns how long a new log file may be, in bytes. The result is negative if a snapshot needs more than the free space. There is no
+     * Returns the maximum size of a new log file in bytes. The result is negative if a snapshot needs more than the free space. There is no
      * limit while a received snapshot waits to be installed, because the installation needs a new log file.
      */
     long newFileBytes() {
@@ -103,7 +103,7 @@ final class SnapshotSpace implements Agent {
         return beyondLastBytes() - growthBytes;
     }
 
-    /** Returns the free space that would remain after another snapshot with the length of the last one, in bytes. */
+    /** Returns how many bytes would remain free after writing another snapshot as long as the last one. */
     private long beyondLastBytes() {
         return store.spareBytes() + writtenBytes;
     }

@@ -75,10 +75,10 @@ public final class GrpcStream {
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
     private long queuedBytes;
 
-    /** The memory budget for the answers. This field changes only before the first answer is passed to the thread of the connection. */
+    /** The memory budget for the answers. It does not change after the first answer is passed to the connection's thread. */
     private MessageRoom room;
 
-    /** Length of all unsent answers, including the answers that are on their way to the thread of the connection. */
+    /** Length of all unsent answers, including those that other threads have queued for the connection's thread. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
     /** Flow-control window of this stream minus the initial window, in bytes. Window updates increase it, and sent bytes decrease it. */
@@ -140,8 +140,8 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for an unlimited time, and that its handler keeps no long request in memory. Starts a timer that ends
-     * the call at the client's deadline, if there is one. Other calls end soon anyway, so they need no timer. Call this method at most
+     * Declares that the call may last for an unlimited time, and that its handler keeps no large request in memory. Starts a timer that
+     * ends the call at the client's deadline, if there is one. Other calls end soon anyway, so they need no timer. Call this method at most
      * once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
@@ -165,7 +165,7 @@ public final class GrpcStream {
             return true;
         }
         isReadyAwaited = true;
-        // Check again: the thread of the connection may have sent everything before it saw isReadyAwaited. That thread
+        // Check again: the connection's thread may have sent everything before isReadyAwaited was set. That thread
         // would then not call onReady.
         return hasRoom(bytes);
     }
@@ -272,8 +272,8 @@ public final class GrpcStream {
      * revision that it has reached.
      */
     void sweep() {
-        // Count this sweep as a sign of a stalled call only if the client causes the delay. If this thread is busy,
-        // several sweeps may run before the stream's next turn.
+        // Count the stream as stalled only if the client causes the delay. If this thread is busy, sweep() may run
+        // several times before the stream's next turn to send.
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isInTheWay =
                 (isHeldUp && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
@@ -284,8 +284,8 @@ public final class GrpcStream {
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-            // If there is still no memory for an answer, tellIfReady marks the memory as full. The server then runs
-            // another sweep, which checks this stream again.
+            // If there is still no memory for an answer, tellIfReady reports the shortage. The server then calls
+            // sweep() on this stream again.
             tellIfReady();
         }
     }

@@ -21,7 +21,7 @@ public final class BinaryReader {
 
     private final byte[] bytes;
     private int at;
-    /** End of the current message. */
+    /** Offset at which the current message ends. */
     private int end;
 
     private int depth;
@@ -124,7 +124,7 @@ public final class BinaryReader {
         return field.constants[(int) number];
     }
 
-    /** Reads a length prefix, and skips the bytes that it announces. */
+    /** Reads a length prefix, and skips that many bytes. */
     private int readLength() {
         final long length = readVarint();
         if (length < 0 || length > end - at) {

@@ -19,7 +19,10 @@ public final class BinaryWriter {
     private static final int FIRST_CAPACITY = 256;
     private static final int MAX_VARINT_LENGTH = 10;
 
-    /** A thread reuses its writer, unless the writer's buffer has grown above this size. So most messages need no additional memory. */
+    /**
+     * A thread reuses its writer, unless the writer's buffer has grown above this size. With this reuse, most messages need no additional
+     * memory.
+     */
     private static final int MOST_KEPT_BYTES = 256 << 10;
 
     private static final ThreadLocal<BinaryWriter> WRITERS = ThreadLocal.withInitial(BinaryWriter::new);

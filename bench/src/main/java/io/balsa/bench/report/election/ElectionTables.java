@@ -27,8 +27,7 @@ public final class ElectionTables {
     }
 
     /**
-     * Returns a table that compares numbers from the text of the Raft paper with the corresponding numbers of every source
-     * of curves.
+     * Returns a table that compares the figures in the Raft paper's text with the same figures from each set of curves.
      */
     public Table keyFigures() {
         final List<String> columns = new ArrayList<>(List.of("<figure", "the paper says"));

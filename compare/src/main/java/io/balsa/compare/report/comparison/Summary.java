@@ -143,8 +143,8 @@ public record Summary(Standing standing, String answer, String counts, String wo
     }
 
     /**
-     * Estimates how many minutes are needed to decide the inconclusive verdicts. Benchmarks with precise results do not run again when the
-     * comparison is continued.
+     * Estimates how many minutes are needed to decide the inconclusive verdicts. The estimate leaves out benchmarks with precise results,
+     * because a continued comparison does not run them again.
      */
     private static double minutesToDecide(final SavedComparison comparison) {
         final double missingSeconds = comparison.benchmarks().stream()
