@@ -95,7 +95,7 @@ final class LostEntries {
      * @return true if the node no longer has these entries and did not know about the loss
      */
     boolean onReported(final long index) {
-        if (index <= state.lastIndex() || index <= voteFromIndex) {
+        if (index <= state.lastIndex() || index <= neededIndex()) {
             return false;
         }
         voteFromIndex = index;

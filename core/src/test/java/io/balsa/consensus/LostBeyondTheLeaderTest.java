@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node that has lost more entries than its leader has committed. In an idle cluster, the log may stay that short. */
 class LostBeyondTheLeaderTest {
@@ -67,5 +69,18 @@ class LostBeyondTheLeaderTest {
         follow(node, 4, 3);
 
         assertThat(node.raft().status().mayVote()).isFalse();
+    }
+
+    /** The caller stores each reported index. A lower index would replace the stored one, and let the node vote after a restart. */
+    @ParameterizedTest
+    @ValueSource(longs = {9, RecoveredState.NEVER})
+    void shouldNotReportALowerLossWhileTheStoredIndexCounts(final long storedIndex) {
+        final ScriptedRaft node = node(storedIndex);
+        follow(node, 3, 3);
+        node.settle();
+
+        node.raft().onHeartbeat(2, 3, 5, 0);
+
+        assertThat(node.settle()).noneMatch(line -> line.contains("lost"));
     }
 }
