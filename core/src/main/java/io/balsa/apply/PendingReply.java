@@ -54,9 +54,9 @@ final class PendingReply {
     }
 
     /**
-     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. All nodes use the
-     * leader's limit for the length of a response. So a response may be too long for the ring of this node. The node then tells the client
-     * that the response is too large.
+     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The log sets the limit
+     * for the length of a response, and that limit may come from another node. So a response may be too long for this node's ring. The
+     * node then tells the client that the response is too large.
      */
     void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
         if (!responding) {

@@ -33,7 +33,7 @@ public final class KvAudit implements TimedStateMachine {
     /**
      * A change of the key.
      *
-     * @param index log index of the command; 0 if the key's lease has expired
+     * @param index log index of the command; 0 if the expiry of a lease caused the change
      * @param timeMs milliseconds since 1970; 0 if the log has no times yet
      * @param user name of the user; empty if there is none
      * @param sessionId id of the session, 0 for an expiry

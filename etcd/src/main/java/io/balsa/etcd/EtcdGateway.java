@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  */
 public final class EtcdGateway implements KvGateway {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
-    /** Maximum number of bytes that are added when an etcd request is converted to a command of the store. */
+    /** By default, the size limit for commands of the store is this many bytes above the limit for etcd requests. */
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Race {
     private static final double CONFIDENCE = 0.8;
 
-    /** A failed trial gets the highest cost of its round, plus this penalty. Costs are logarithms, so this doubles the cost. */
+    /** A failed trial gets the highest cost of its round, plus this penalty. It stands for a result that is twice as bad. */
     private static final double FAILED = Math.log(2);
 
     private final String base;

@@ -33,7 +33,7 @@ record Screening(List<Effect> effects, double error, double margin) {
 
     private static final double NORMAL_MEDIAN = 1.5;
 
-    /** If a change makes trials fail, it counts as having this effect: twice the cost. */
+    /** If a change makes trials fail, it counts as having this effect: a result that is twice as bad. */
     private static final double FAILED = Math.log(2);
 
     /** A change counts as the cause of failures if at least this many trials failed, and all of them contain the change. */

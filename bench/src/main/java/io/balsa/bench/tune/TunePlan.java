@@ -7,7 +7,7 @@ package io.balsa.bench.tune;
  * @param screenBlocks number of blocks in the screening phase, each with {@link ScreenDesign#TRIALS} trials; a failed trial is repeated
  *     once, and the plan does not count repetitions
  * @param raceTrials number of trials in the race phase, including the trials with the unchanged settings
- * @param challengers number of alternative settings at the start of the race
+ * @param challengers number of candidates (combinations of changes) at the start of the race
  * @param confirmBlocks lowest number of blocks in the confirmation, each with three trials; the confirmation also gets the trials that the
  *     race does not need
  */

@@ -11,7 +11,7 @@ record FrozenMemory(FrozenPages pages, FrozenPages valuePages) implements AutoCl
     @Override
     public void close() {
         // Release the value pages first. The next snapshot can start as soon as the tree pages are released. The value
-        // pages must already be free then.
+        // pages must already be released then.
         valuePages.release();
         pages.release();
     }
