@@ -23,9 +23,9 @@ public interface RaftOutput {
 
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The node's disk was restored
-     * to an older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It may have lost even
-     * more entries, so it also waits for a committed entry of the current leader's term. With that entry, the node again has all entries
-     * that were committed earlier (paper, 5.4.3).
+     * to an older state, emptied, or partly lost. The node stays out of elections until it has the committed ones among these entries
+     * again. It may have lost even more entries, so it also waits for a committed entry of the current leader's term. With that entry, the
+     * node again has all entries that were committed earlier (paper, 5.4.3).
      *
      * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. If an index is still stored at the next
      * start, the caller must pass it to {@link RecoveredState#votingFrom}.

@@ -52,8 +52,8 @@ public record RecoveredState(
     }
 
     /**
-     * Returns a copy of this state for a node that has lost entries up to {@code index}. The node votes again after it has received these
-     * entries again.
+     * Returns a copy of this state for a node that has lost entries up to {@code index}. The node does not vote until it has caught up
+     * with its leader.
      */
     public RecoveredState votingFrom(final long index) {
         return new RecoveredState(membership, term, votedFor, terms, commitIndex, appliedIndex, index);

@@ -164,8 +164,8 @@ public final class TermTable {
 
     /**
      * Returns the highest index up to {@code index} whose term is not above {@code term}. If another log has {@code term} at
-     * {@code index}, the two logs cannot match above the result. After a rejected append, the leader uses it to skip whole terms (paper,
-     * end of 5.3). The result is at least {@link #baseIndex()}.
+     * {@code index}, the entries after the result and up to {@code index} cannot match that log. After a rejected append, the leader uses
+     * the result to skip whole terms (paper, end of 5.3). The result is at least {@link #baseIndex()}.
      */
     public long highestIndexNotAbove(final long index, final long term) {
         long candidate = Math.min(index, lastIndex);

@@ -173,7 +173,7 @@ final class LogSegment {
     /**
      * Durably removes everything from {@code offset} on. The removed bytes become zero, at least to the end of the page.
      *
-     * @param until offset from which the file already contains only zeroes
+     * @param until end of the bytes that must become zero, exclusive
      */
     void cut(final int offset, final int until) throws IOException {
         final int end = Math.max(until, SegmentLayout.pageEnd(offset));

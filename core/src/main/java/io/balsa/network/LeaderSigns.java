@@ -17,8 +17,9 @@ import io.balsa.consensus.Raft;
  */
 final class LeaderSigns {
     /**
-     * Maximum number of snapshot parts after a heartbeat or append that count as a sign that the leader is alive. It is higher than the
-     * number of parts that a node requests at a time. So even on a slow network, a heartbeat arrives before this limit is reached.
+     * Maximum number of snapshot parts that count as a sign that the leader is alive, after each heartbeat, append or snapshot offer. It is
+     * higher than the number of parts that a node requests at a time. So even on a slow network, a heartbeat arrives before this limit is
+     * reached.
      */
     static final int MOST_PARTS = 12;
 

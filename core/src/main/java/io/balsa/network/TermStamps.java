@@ -70,7 +70,7 @@ public final class TermStamps {
 
     /**
      * Compares the stamps in the first entry of an append with the stamps in this node's log. If a term's stamp differs, removes the
-     * entries of that term.
+     * entries of that term and all later entries.
      *
      * @param term term of the leader
      * @param prevTerm term of the preceding entry in the leader's log

@@ -208,8 +208,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Removes the record of lost entries that {@code noteLoss} has stored. This happens as soon as the log again contains all entries that
-     * the node may have acknowledged. The node then votes again.
+     * Removes the record of lost entries that {@code noteLoss} has stored. This happens as soon as the log again contains all committed
+     * entries that the node may have acknowledged. The node then votes again.
      */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {

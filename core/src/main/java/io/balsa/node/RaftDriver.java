@@ -41,7 +41,7 @@ final class RaftDriver {
      * <ul>
      *   <li>If this node might lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
      *       another node.
-     *   <li>If this node has regained its lost entries and may vote again, the record of the loss is removed from its disk. This comes
+     *   <li>If this node may vote again after a loss of entries, the record of that loss is removed from its disk. This comes
      *       first because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's
      *       vote, even after a crash.
      * </ul>

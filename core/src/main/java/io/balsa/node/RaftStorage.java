@@ -44,8 +44,8 @@ final class RaftStorage {
     }
 
     /**
-     * Appends the first entry of a term. In a new log, this entry contains the log's origin (its random id). Otherwise the entry contains
-     * random numbers, which {@code TermStamps} uses to detect two leaders in one term.
+     * Appends the first entry of a term. If the log has no origin (its random id) yet, this entry normally contains a new one. An entry
+     * without the origin contains random numbers, which {@code TermStamps} uses to detect two leaders in one term.
      */
     void appendTermStart(final long index, final long term) {
         // If this log has no room, leave out the origin. The other nodes may have full disks too, and would then reject

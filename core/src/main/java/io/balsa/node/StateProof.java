@@ -46,10 +46,15 @@ final class StateProof {
     }
 
     /**
-     * Returns whether the leader, which may be this node, can confirm reads. The result is false in three cases. First, the leader's peer
-     * protocol is too old for follower reads. Second, this follower has lost entries, and waits until all other voters have confirmed the
-     * leader. That can take long, so clients should use another node. Third, the leader has confirmed no reads for a long time, for example
-     * because full disks keep it from committing an entry of its term.
+     * Returns whether the leader, which may be this node, can confirm reads. The result is false in these cases:
+     *
+     * <ul>
+     *   <li>This node knows no leader, or has no connection to it.
+     *   <li>The peer protocol of that connection is too old for follower reads.
+     *   <li>This follower has lost entries, and waits until all other voters have confirmed the leader. That can take long, so clients
+     *       should use another node.
+     *   <li>The leader has confirmed no reads for a long time, for example because full disks keep it from committing an entry of its term.
+     * </ul>
      */
     boolean canAsk() {
         return !isOverdue

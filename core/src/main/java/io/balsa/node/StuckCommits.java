@@ -53,7 +53,7 @@ final class StuckCommits {
         hearingTicks = electionTicks;
     }
 
-    /** Returns whether this node is leader and the other voters have stored no further entry within the time limit. */
+    /** Returns whether this node is leader, and the other voters have made no progress toward a commit within the time limit. */
     boolean isStuck() {
         return patienceTicks > 0 && ticks > patienceTicks + hearingTicks;
     }
