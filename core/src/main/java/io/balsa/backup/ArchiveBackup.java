@@ -40,7 +40,7 @@ import org.agrona.collections.MutableReference;
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
     /**
-     * The archive is known to be complete up to a certain time. A requested time may be at most this much later, or it is rejected.
+     * The archive is known to be complete up to a certain time. A requested time is rejected if it is more than this much later.
      */
     private static final long MOST_DOUBT_MS = 5_000;
 
@@ -74,7 +74,7 @@ public final class ArchiveBackup {
                 if (one.owner().differsFrom(other.owner())) {
                     throw new IllegalArgumentException("the archive contains different logs: " + one.folder() + " has "
                             + one.owner() + ", " + other.folder() + " has " + other.owner()
-                            + "; name the folder of one node");
+                            + "; specify the folder of one node");
                 }
             }
         }
@@ -257,8 +257,8 @@ public final class ArchiveBackup {
                     + " so it does not show which entries were written before that time: time="
                     + Instant.ofEpochMilli(timeMs)
                     + ", first uncertain index=" + index
-                    + "; name the folder of another node, choose an index, or choose a time from "
-                    + Instant.ofEpochMilli(mark.beforeMs()) + " on");
+                    + "; use the folder of another node, or an index, or a time at or after "
+                    + Instant.ofEpochMilli(mark.beforeMs()));
         }
     }
 

@@ -33,7 +33,7 @@ import java.util.function.LongConsumer;
  * @param firstIndex index of the first entry in the log; if there are no usable entries, the index that the next entry would have
  * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
  * @param lastTerm term of that entry
- * @param highestIndex highest log index that the directory shows for this node or for another member
+ * @param highestIndex highest log index that this node or another member has reached, according to this directory
  * @param isWitness whether the node is a witness. Its snapshots and entries contain no data; they only show which entries the other nodes lack
  */
 public record RemainingNode(
@@ -102,8 +102,8 @@ public record RemainingNode(
         for (final RemainingNode node : nodes) {
             if (node.identity().clusterId() != first.identity().clusterId()) {
                 throw new IllegalArgumentException("the directories belong to different clusters: " + first.directory()
-                        + " to " + first.identity().clusterId() + ", " + node.directory() + " to "
-                        + node.identity().clusterId() + "; name only those of one cluster");
+                        + " has cluster id " + first.identity().clusterId() + ", " + node.directory() + " has "
+                        + node.identity().clusterId() + "; specify only the directories of one cluster");
             }
         }
         final List<RemainingNode> known =
@@ -113,7 +113,7 @@ public record RemainingNode(
                 throw new IllegalArgumentException("the cluster was started twice, and the directories hold"
                         + " different logs: " + known.get(0).directory() + " has origin "
                         + Origin.text(known.get(0).origin()) + ", " + node.directory() + " has "
-                        + Origin.text(node.origin()) + "; name only those with the data to keep");
+                        + Origin.text(node.origin()) + "; specify only the directories of the log to keep");
             }
         }
         return nodes.stream().sorted().toList();

@@ -52,7 +52,7 @@ public final class ReplayedState implements AutoCloseable {
 
     /**
      * Returns the index of the entry that set the clock to {@code timeMs()}, or 0 if that entry was not replayed. The state may contain
-     * commands after that entry. The leader received these commands at most {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}
+     * commands that follow that entry. The leader received these commands at most {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}
      * after {@code timeMs()}.
      */
     public long timeIndex() {

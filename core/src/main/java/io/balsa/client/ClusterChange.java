@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  * Changes the members or the leader of a running cluster. It sends the request to the current leader and waits until the change has taken
  * effect.
  *
- * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send}
+ * <p>A new node gets its id and settings from {@link #join}. Start the node, and then {@linkplain #send send}
  * {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. Once the node has caught up,
  * the leader lets it vote. If that takes longer than the request timeout, repeat the request later.
  *
@@ -54,7 +54,8 @@ public final class ClusterChange {
      */
     public static Properties join(final ClientConfig config, final int nodeId) {
         if (nodeId < 0) {
-            throw new IllegalArgumentException("not a node id: nodeId=" + nodeId + "; ids begin at 1, and 0 means any");
+            throw new IllegalArgumentException(
+                    "not a node id: nodeId=" + nodeId + "; ids begin at 1; pass 0 to let the leader choose an id");
         }
         final ClusterOperation operation = ClusterOperation.JOIN;
         final Properties settings = new Properties();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandRequests {
     private static final long NO_SESSION = 0;
-    /** Time between two requests for a session if the disk of the leader is full. */
+    /** Time between two requests to open a session, if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
     /**
      * Time after which the client repeats an unanswered request for a session. This is long enough for a leader to notice that it cannot

@@ -151,7 +151,7 @@ public class Raft {
         }
     }
 
-    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it follows none, or leases are on. */
+    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it has no leader, or leases are on. */
     public boolean forgetLeader() {
         return roles.forgetLeader();
     }
@@ -177,7 +177,7 @@ public class Raft {
         roles.leader().onQuorumMoved();
     }
 
-    /** Sets the zone of a member: a number from 1, or 0 for none. Returns false if the node is not a member. */
+    /** Sets the zone of a member: a positive number, or 0 for none. Returns false if the node is not a member. */
     public boolean zone(final int nodeId, final int zone) {
         final int slot = tracker.slotOf(nodeId);
         if (slot < 0) {
@@ -282,7 +282,7 @@ public class Raft {
         roles.onPeerUnreachable(peerId);
     }
 
-    /** Reports a part of a long message, which shows that the leader is alive. Needed only if such messages can delay heartbeats. */
+    /** Reports that part of a long message has arrived, so the leader is alive. Needed only if long messages can delay heartbeats. */
     public void onPartReceived(final int peerId) {
         roles.onPartReceived(peerId);
     }
@@ -295,7 +295,7 @@ public class Raft {
         }
     }
 
-    /** Reports a broken connection to a peer that was receiving a snapshot. The peer gets a new offer. */
+    /** Reports a broken connection to a peer that was receiving a snapshot. The leader offers a snapshot again. */
     public void onSnapshotLost(final int peerId) {
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
@@ -322,7 +322,7 @@ public class Raft {
         roles.onVoteReply(from, term, preVote, granted);
     }
 
-    /** Handles the commit index, and the term of its entry, from the vote request or vote reply that has just arrived. */
+    /** Handles the commit index in the vote request or reply that has just arrived. {@code term} is the term of that committed entry. */
     public void onCommitTold(final long index, final long term) {
         roles.onCommitTold(index, term);
     }
@@ -361,7 +361,7 @@ public class Raft {
         }
     }
 
-    /** Handles the answer to an append. The follower has all entries up to {@code index}, or rejects the append. */
+    /** Handles the answer to an append. If {@code rejected} is false, the follower has all entries up to {@code index}. */
     public void onAppendReply(
             final int from,
             final long term,

@@ -129,7 +129,7 @@ final class ChannelFile implements DiskFile {
     @Override
     public DiskWord word(final long position) throws IOException {
         if (position % Long.BYTES != 0 || position + Long.BYTES > channel.size()) {
-            throw new IOException("offset is not that of an aligned 8-byte word in the file: file=" + path + ", offset="
+            throw new IOException("the 8-byte word is not aligned, or is outside the file: file=" + path + ", offset="
                     + position + ", size=" + channel.size());
         }
         final MappedByteBuffer mapped;

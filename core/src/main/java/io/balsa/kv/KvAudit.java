@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread.
  */
 public final class KvAudit implements TimedStateMachine {
-    /** How the user of a change was identified. */
+    /** How the user who made a change was identified. */
     public enum Proof {
         /** The client did not identify a user. */
         NONE,

@@ -46,9 +46,9 @@ final class KvResultWriter {
     }
 
     /**
-     * Adds a record. The first record of a result may be added with only the start of its value, if the whole value does not fit.
+     * Adds a record. If the first record of a result does not fit, the end of its value may be cut off.
      *
-     * @param valueFrom offset within the value of the first byte to add
+     * @param valueFrom number of bytes to skip at the start of the value
      * @return false if the record does not fit
      */
     boolean add(final RecordView entry, final boolean withValue, final int valueFrom) {

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
- *       of the last segment; {@link AppendBuffer} explains why. They are always after the last durable entry in the {@link LogManifest}.
+ *       of the last segment; {@link AppendBuffer} explains why. They always follow the last entry that {@link LogManifest} records as durable.
  *       {@link TornTail} describes how they look. Recovery durably sets them to zero before new entries are appended. So no later recovery
  *       mistakes old bytes for a new entry.
  *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. Truncating the
  *       log at the damage would silently remove acknowledged entries. So nothing is changed, and the node does not start.
  * </ul>
  *
- * <p>Recovery also completes changes that a crash interrupted: a cut, and the removal of files before the first segment.
+ * <p>Recovery also completes changes that a crash interrupted: a truncation (cut), and the removal of files before the first segment.
  *
  * <p>Cost: one pass over the log, limited by the speed of the checksum.
  */
@@ -61,7 +61,7 @@ final class LogRecovery {
     private @Nullable SegmentAllocator allocator;
     private @Nullable RoomToOverwrite roomToOverwrite;
     private long durableIndex;
-    /** Offset in the last scanned segment at which the entries up to {@link #durableIndex} end. */
+    /** End offset of the entries up to {@link #durableIndex}, within the last scanned segment. */
     private int durableEnd = SegmentLayout.FRAMES_OFFSET;
 
     private long lastIndex;
@@ -301,8 +301,8 @@ final class LogRecovery {
     }
 
     /**
-     * Fills the file after a cut segment with zeroes, and makes it the spare. Returns false if that is impossible. The whole file is
-     * written, because an interrupted cut may have left any part of it unchanged.
+     * Zeroes the file that follows a truncated segment, and makes this file the spare. Returns false if that is impossible. The whole
+     * file is written, because an interrupted cut may have left any part of it unchanged.
      */
     private boolean tryEmptyAsSpare(final Path path, final long sequence) throws IOException {
         final long length;

@@ -90,7 +90,7 @@ final class ServerTls {
     private static Path file(final Properties properties, final String key) {
         final String path = properties.getProperty(key, "").strip();
         if (path.isEmpty()) {
-            throw new IllegalArgumentException("setting missing: " + key + "; it names a PEM file");
+            throw new IllegalArgumentException("setting missing: " + key + "; set it to the path of a PEM file");
         }
         return PathText.parse(path);
     }

@@ -5,7 +5,7 @@ package io.balsa.bench.cluster;
  *
  * @param kind type of the event
  * @param nodeId the node; for an election, the new leader, or 0 if there is none yet
- * @param fromSeconds time of the earlier query, counted from the start of the load's measured part
+ * @param fromSeconds time of the earlier query, counted from the start of the measurement
  * @param untilSeconds time of the later query
  * @param count number of events, at least 1; for an election, the number of new terms, which is 0 if the term stayed the same and only the
  *     reported leader changed

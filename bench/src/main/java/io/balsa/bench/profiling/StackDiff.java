@@ -31,7 +31,7 @@ public record StackDiff(
     private static final String KIND = "_\\[[0-9a-z]]$";
 
     /**
-     * The share of all samples that are in a method itself, and not in its callees. The share is summed over all callers of the method.
+     * A method's own share of all samples, without its callees. The share is summed over all callers of the method.
      *
      * @param name name of its frame
      * @param selfA share of A's samples, 0 to 1

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param group name of the page element that shows the chart
  * @param kind type of the chart; the page's script knows these names
  * @param x values on the x axis, shared by all series, ascending
- * @param limit a horizontal line that shows the time that the machine needs for a durable commit, in the unit of y; null for no line
+ * @param limit time that the machine needs for a durable commit, in the unit of y, drawn as a horizontal line; null for no line
  * @param marks vertical lines, each with a short label
  * @param events events drawn above the chart, one row per kind, so that they hide no data
  * @param labels labels for the points 1, 2, ... of the x axis; empty if x is a number

@@ -36,7 +36,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * connections are open.
  */
 public final class TcpTransport implements Transport {
-    /** The number of a connection attempt consists of the node's start time and a counter. This is the number of bits of the counter. */
+    /** Width of the counter in an attempt number. Each connection attempt is numbered with the node's start time and a counter. */
     private static final int ATTEMPT_BITS = 20;
 
     private static final Logger LOGGER = System.getLogger("io.balsa.network");

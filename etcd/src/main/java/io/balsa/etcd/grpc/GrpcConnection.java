@@ -166,7 +166,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
                 end(Http2Error.ENHANCE_YOUR_CALM);
             }
         } catch (final Http2Exception e) {
-            LOGGER.log(System.Logger.Level.DEBUG, "a client breaks the protocol", e);
+            LOGGER.log(System.Logger.Level.DEBUG, "a client has violated the protocol", e);
             end(e.error());
         }
     }

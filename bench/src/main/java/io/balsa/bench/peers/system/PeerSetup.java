@@ -72,8 +72,8 @@ public record PeerSetup(
     /**
      * Returns a port of a node.
      *
-     * @param node number of the node, from 0
-     * @param number number of the port, from 0, below {@link #PORTS_PER_NODE}
+     * @param node zero-based number of the node
+     * @param number zero-based number of the port, less than {@link #PORTS_PER_NODE}
      */
     public int port(final int node, final int number) {
         return firstPort + node * PORTS_PER_NODE + number;
@@ -100,7 +100,7 @@ public record PeerSetup(
     }
 
     /**
-     * Returns the command that runs a class on the class path of this process. The class reads this setup with {@link #parse}.
+     * Returns the command that runs a class in a new JVM with the same class path. The class reads this setup with {@link #parse}.
      *
      * @param main class with a main method
      */
@@ -120,7 +120,7 @@ public record PeerSetup(
     }
 
     /**
-     * Returns the setup from the arguments of a node's main method. {@link #java} passes the number of the node first, and then the setup.
+     * Parses the setup from the arguments of a node's main method. {@link #java} passes the number of the node first, and then the setup.
      */
     public static PeerSetup parse(final String... arguments) {
         return new PeerSetup(
