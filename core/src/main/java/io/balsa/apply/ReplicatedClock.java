@@ -122,8 +122,8 @@ final class ReplicatedClock implements Timers {
 
     private TimedStateMachine timed() {
         if (machine == null) {
-            throw new UnknownVersionException("the log sets a clock, which this state machine does not use: it is not"
-                    + " a " + TimedStateMachine.class.getSimpleName());
+            throw new UnknownVersionException("the log sets a clock, but this state machine does not implement "
+                    + TimedStateMachine.class.getSimpleName());
         }
         return machine;
     }

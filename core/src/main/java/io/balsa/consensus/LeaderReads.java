@@ -3,8 +3,8 @@ package io.balsa.consensus;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Confirms linearizable reads on the leader, both local reads and reads on followers. The leader uses a lease, or a <em>round</em>: one
- * message to each follower, and the answers (dissertation, 6.4).
+ * Confirms linearizable reads on the leader, both local reads and reads on followers. The leader uses either a lease or a <em>round</em>.
+ * In a round, the leader sends one message to each follower and collects the answers (dissertation, 6.4).
  *
  * <p>The lease works as follows. If a quorum has answered a round, the members of that quorum still accepted this leader after the round
  * had started. After their answer, they do not vote until the minimum election timeout has passed. So no other node can become leader until

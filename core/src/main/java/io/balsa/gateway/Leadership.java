@@ -4,8 +4,8 @@ package io.balsa.gateway;
  * The current leader as known to the gateway, and how often the leader has changed so far.
  *
  * <p>A connection may send commands only if this node has been the leader without interruption since the handshake.
- * This keeps the commands of a session in order. Otherwise, a node could lose its leadership and reject a command. It
- * could then become leader again, and accept a later command of the same connection.
+ * This rule keeps the commands of a session in order. Without the rule, a node could reject one command after it has
+ * lost its leadership, become leader again, and then accept a later command of the same connection.
  *
  * <p>Threading: the gateway's thread.
  */

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Set {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last returned key. All parts then show the same
  * revision. To continue a read that was part of a transaction, use {@link KvPagedTxn}.
  *
- * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
+ * <p>Threading: one thread until the read is encoded. Ownership: arrays are not copied and must not change.
  */
 public final class KvRead implements KvOperation {
     /** Indexes of the options in an encoded read. */
@@ -91,7 +91,7 @@ public final class KvRead implements KvOperation {
     }
 
     /**
-     * Skips the bytes of the value before this offset. Use it for a value that is larger than a response.
+     * Skips the first {@code offset} bytes of the value. Use this method to read a value that does not fit into one response.
      *
      * @throws IllegalStateException if this is not a read of a single key
      * @throws IllegalArgumentException if the offset is negative

@@ -103,7 +103,7 @@ public enum NodeSetting {
             1 << 30,
             64 << 10,
             1L << 50,
-            "bytes of log between snapshots, or the size of the last snapshot if that is larger"),
+            "log bytes between snapshots; if the last snapshot is larger, its size is used instead"),
     /**
      * Number of entries that the log keeps before the node's oldest snapshot, for followers that are behind. A follower that needs even
      * older entries may get a snapshot instead.
@@ -165,8 +165,9 @@ public enum NodeSetting {
     /** Maximum number of log segments that are mapped into memory. This limits the virtual memory that the log uses. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
-     * Newest version of the peer protocol that the node uses. With an older version, the node behaves like an older release toward the
-     * other members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest version.
+     * Newest version of the peer protocol that the node uses. If this is set to an older version, the node behaves like an older release
+     * toward the other members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest
+     * version.
      */
     PEER_VERSION(
             "peer.version",
@@ -188,18 +189,18 @@ public enum NodeSetting {
     /** Size of the send queue for each peer; by default, enough for two of the longest messages. It grows for a longer message. */
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
     /** Size of the receive buffer for each peer; by default, enough for the longest message. It grows for a longer message. */
-    PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes of a peer's receive buffer"),
+    PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes in the receive buffer for each peer"),
     /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
-    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 for no warning about connections without TLS"),
+    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 to turn off the warning about connections without TLS"),
     /** HTTP port for metrics and health checks, 0 for none. This port uses the same network address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
     /**
-     * Number of samples of stage times to keep, 0 for none. The newest samples are in the file {@link StageFile#NAME} of the data
-     * directory.
+     * Number of samples to keep, 0 for none. A sample records when one command reached each stage of its processing. The newest samples
+     * are in the file {@link StageFile#NAME} of the data directory.
      */
-    STAGE_CAPACITY("stages.capacity", 0, 0, 1 << 22, "samples of stage times to keep, 0 to record none"),
+    STAGE_CAPACITY("stages.capacity", 0, 0, 1 << 22, "number of command timings to keep, 0 to record none"),
     /** Stage times are recorded for commands whose log index is a multiple of this number. */
-    STAGE_EVERY("stages.every", 1, 1, 1 << 20, "commands per sample of stage times");
+    STAGE_EVERY("stages.every", 1, 1, 1 << 20, "N to record the timing of one in N commands");
 
     private final String key;
     private final long defaultValue;

@@ -79,7 +79,7 @@ final class ChunkLayout {
             final FrameChecksum checksum) {
         final int partLength = shape.length(number);
         if (compute(chunk, partLength, checksum) != checksum(chunk)) {
-            return "bytes that fail its checksum";
+            return "bytes with a wrong checksum";
         }
         final int foundNumber = chunk.getInt(NUMBER_OFFSET, ORDER);
         final long index = chunk.getLong(INDEX_OFFSET, ORDER);

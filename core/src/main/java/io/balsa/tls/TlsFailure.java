@@ -44,7 +44,7 @@ final class TlsFailure {
         }
         if (text.matches(".*Received fatal alert: .*(certificate|unknown_ca).*")) {
             return "the other side rejects the certificate of this process (" + text
-                    + "); check its dates and its authority, or read the log of the other side";
+                    + "); check the certificate's dates and authority, or read the log of the other side";
         }
         if (text.matches(".*(protocol_version|Client requested protocol|supported protocol versions).*")) {
             return "the other side does not use TLS 1.3 (" + text + ")";

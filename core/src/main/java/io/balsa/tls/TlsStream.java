@@ -235,8 +235,8 @@ final class TlsStream {
 
     /**
      * Sends a last TLS record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed.
-     * Nothing is sent if the owner closes the connection during a handshake that has not failed. The other side could not yet decrypt the
-     * record, and would report an error.
+     * Nothing is sent if the owner closes the connection during a handshake that has not failed. At that point, the other side would be
+     * unable to decrypt the record, and would report an error.
      */
     void sendLast() {
         try {

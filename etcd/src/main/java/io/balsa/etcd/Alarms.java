@@ -62,8 +62,8 @@ final class Alarms {
     }
 
     /**
-     * Sends a command only if the store has this alarm. Otherwise the request could fail for no reason, because a node with a full disk
-     * would reject the command.
+     * Sends a command only if the store has this alarm. A node with a full disk would reject the command, so the request would fail
+     * although there is nothing to disarm.
      */
     private CompletableFuture<AlarmResponse> disarm(final StoreAccess access, final AlarmRequest request) {
         return raised().thenCompose(list -> request.alarm() == AlarmType.NOSPACE

@@ -254,8 +254,8 @@ final class AuthService {
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
-        // As in etcd 3.5, changing a password to an empty one disables the login. Only a new user can get an empty
-        // password.
+        // As in etcd 3.5, changing a password to an empty one disables the login. An empty password can be set only
+        // when the user is created.
         final KvPassword password = request.password().isEmpty() ? null : KvPassword.of(request.password());
         return rights -> rights.withUser(
                 request.name(),

@@ -42,7 +42,7 @@ public final class BenchmarkEdits {
         return edited.isEmpty()
                 ? List.of()
                 : List.of(
-                        "a change may come from the benchmark itself, because its code differs between the two builds: "
+                        "the code of these benchmarks differs between the two builds, which may affect their results: "
                                 + String.join(", ", edited));
     }
 

@@ -77,7 +77,7 @@ public final class PeerModules {
         final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
             progress.accept("building " + FOLDER + "/" + system
-                    + ", about 20 s, longer the first time: Maven downloads the system");
+                    + " (about 20 s); the first build takes longer, because Maven downloads the system");
             build(system);
         }
         return ForeignText.read(built).strip();
@@ -132,7 +132,7 @@ public final class PeerModules {
                     .toList();
             if (maven.waitFor() != 0) {
                 throw new IOException(
-                        "its module does not build: module=" + module + ", output=" + String.join(" | ", errors));
+                        "the adapter cannot be built: module=" + module + ", output=" + String.join(" | ", errors));
             }
         } finally {
             maven.destroy();

@@ -27,7 +27,7 @@ import java.util.List;
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
  *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a newly added field does not change the
- *       encoding as long as it is null, 0 or false. With these values, old builds can read what new builds write.
+ *       encoding as long as it is null, 0 or false. While the field has such a value, old builds can read what new builds write.
  *   <li>Decoding fails if the JSON has a field that the class does not have. To let old clients read the results of a newer service, annotate
  *       the class of the results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.

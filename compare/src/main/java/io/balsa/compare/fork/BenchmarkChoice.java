@@ -117,7 +117,7 @@ public final class BenchmarkChoice {
             final List<String> values = held.containsKey(name) ? List.of(held.get(name)) : parameter.getValue();
             if (values.isEmpty()) {
                 throw new IllegalArgumentException("a parameter has no values: benchmark=" + benchmark.name()
-                        + ", parameter=" + name + "; add one to the name of the benchmark: {" + name + "=VALUE}");
+                        + ", parameter=" + name + "; add a value after the benchmark name: {" + name + "=VALUE}");
             }
             final List<Map<String, String>> more = new ArrayList<>();
             for (final Map<String, String> combination : combinations) {

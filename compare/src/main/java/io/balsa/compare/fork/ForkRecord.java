@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * The result of one fork; a line of {@code forks.ndjson}.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
- * @param block number of the block, from 0. In each block, every arm runs every benchmark once, in random order. Forks of the same block
- *     and benchmark are a pair
- * @param order position of the fork in the whole comparison, from 0
+ * @param block zero-based number of the block. In each block, every arm runs every benchmark once, in random order. Forks of the same
+ *     block and benchmark are a pair
+ * @param order zero-based position of the fork in the whole comparison
  * @param arm the arm that ran: {@code A}, {@code B}, ...
  * @param benchmark class and method
  * @param parameters parameters of the benchmark, as text
@@ -57,7 +57,7 @@ public record ForkRecord(
      * @param steal share of the processor time that the host of this virtual machine used for other work, 0 to 1
      * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; {@code null} in old records. One wait per
      *     thread and iteration is not counted, because the thread may be waiting for JMH to start the next iteration
-     * @param queued time per operation in which the benchmark's threads waited for a processor. It is {@code null} in old records, or if the
+     * @param queued how long the benchmark's threads waited for a processor, per operation. It is {@code null} in old records, or if the
      *     kernel does not report it
      */
     public record Iteration(

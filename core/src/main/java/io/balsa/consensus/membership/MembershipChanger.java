@@ -7,9 +7,10 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  *
  * <p>Operations are idempotent. Adding an existing member or removing an unknown one changes nothing.
  *
- * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply such a change
- * before the affected node does. The node would then get entries without payloads, and treat them as complete. It might become a candidate
- * with that log. To switch between witness and full node, a node must be removed and added again with an empty log. It should get a new id.
+ * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. If such a change were allowed, the leader could
+ * apply it before the affected node does. The node would then get entries without payloads, and treat them as complete. It might become a
+ * candidate with that log. To switch between witness and full node, a node must be removed and added again with an empty log. It should get
+ * a new id.
  *
  * <p>Threading: stateless.
  */

@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
  * then, the cursor shows the current record. For any other key, the cursor finds the key's first change after that moment. That change
  * contains the earlier record. A separate tree lists the keys that were deleted after that moment.
  *
- * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
- * the next {@link #seek}.
+ * <p>Usage: {@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the cursor's position
+ * is invalid until the next {@link #seek}.
  *
  * <p>Threading: the store's thread.
  */

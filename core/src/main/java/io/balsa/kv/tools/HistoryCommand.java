@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "history",
         description = "Print the history of changes, oldest first;"
-                + " or set how much history the store keeps. A new store keeps none.")
+                + " or set how much history the store keeps. A new store keeps no history.")
 final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private final StoreOption store;
@@ -104,7 +104,7 @@ final class HistoryCommand implements Callable<Integer> {
             return keep == null ? null : HistoryLimits.NOTHING;
         }
         if ("none".equals(keep)) {
-            throw new IllegalArgumentException("--keep none contradicts the other limit; use only one of them");
+            throw new IllegalArgumentException("--keep none cannot be used with --keep-revisions or --keep-seconds");
         }
         return new HistoryLimits(
                 keptRevisions == null ? Long.MAX_VALUE : keptRevisions,

@@ -176,7 +176,7 @@ public final class NodeProcess {
     private Optional<ProcessHandle> signal(final Predicate<ProcessHandle> request) {
         final Optional<ProcessHandle> process = running();
         if (process.isPresent() && !request.test(process.get()) && isRunning()) {
-            throw new ClusterException("this user may not stop the node: node=" + member.nodeId() + ", pid="
+            throw new ClusterException("no permission to stop the node: node=" + member.nodeId() + ", pid="
                     + process.get().pid() + ", user of the node="
                     + process.get().info().user().orElse("unknown") + "; run this command as that user");
         }

@@ -107,8 +107,8 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
     }
 
     /**
-     * Returns whether an address belongs to this machine. The exception from bind does not show this. The JVM throws
-     * the same type for a port that is in use, and the text depends on the system's language.
+     * Returns whether an address belongs to this machine. The exception from bind does not show this. Its type is
+     * the same for a foreign address and for a port that is in use, and its text depends on the system's language.
      */
     private static boolean hasAddress(final SelectorProvider provider, final InetAddress address) {
         try (ServerSocketChannel anyPort = provider.openServerSocketChannel()) {

@@ -121,7 +121,7 @@ public final class HistoryTables {
         return effect(change) + ", "
                 + (change.isWorse(history.key().better()) ? "worse" : "better")
                 + (change.rangeStart() == null ? "" : ", caused by one of several commits; bisect them to find it")
-                + (change.isOfCommit() ? "" : ", caused by the code or the machine; compare the commits to find out");
+                + (change.isOfCommit() ? "" : ", caused by the code or the machine; compare the commits to see which");
     }
 
     /** Returns the size of a change in percent. If one value is 0 or far smaller than the other, returns their difference instead. */
