@@ -167,7 +167,7 @@ class BackupProgramTest {
         assertRefused(
                 1,
                 "verify " + backup(),
-                "found=bytes that fail its checksum; use another backup, or unpack this one if it is compressed");
+                "found=bytes with a wrong checksum; use another backup, or unpack this one if it is compressed");
         assertRefused(1, "restore " + backup() + " --to " + target() + " --cluster-id 99", "storage is damaged");
         assertThat(target()).isEmptyDirectory();
 

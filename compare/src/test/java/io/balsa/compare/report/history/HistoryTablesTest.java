@@ -48,7 +48,7 @@ class HistoryTablesTest {
         final MetricHistory history = of(SampleHistory.TIME);
 
         assertThat(HistoryTables.level(history, new Change(3, 100, 80, false)))
-                .isEqualTo("-20.0%, better, caused by the code or the machine; compare the commits to find out");
+                .isEqualTo("-20.0%, better, caused by the code or the machine; compare the commits to see which");
     }
 
     @Test
