@@ -60,8 +60,8 @@ final class AaCommand implements Callable<Integer> {
             names = "--curve",
             paramLabel = "FILE",
             description =
-                    "Do not measure. Replay all recordings in results/aa, and draw how reliably a slowdown of each"
-                            + " size is found, as an SVG file.")
+                    "Do not measure. Replay all recordings in results/aa, and write an SVG chart. The chart shows"
+                            + " how reliably a slowdown of each size is found.")
     private @Nullable Path curve;
 
     @Mixin
@@ -110,8 +110,8 @@ final class AaCommand implements Callable<Integer> {
         final Answers slowed = Answers.of(replay.compareSlowed(REPLAYED, Question.DEFAULT));
         System.out.printf(
                 Locale.ROOT,
-                "replayed as comparisons of ten minutes: identical code passes in %.0f%% and is reported as slower in"
-                        + " %.0f%%; the slowdown is found in %.0f%%%n",
+                "the results were replayed as ten-minute comparisons: identical code passes in %.0f%% of them, and is"
+                        + " reported as slower in %.0f%%; the artificial slowdown is found in %.0f%%%n",
                 100 * identical.notSlower(),
                 100 * identical.slower(),
                 100 * slowed.slower());

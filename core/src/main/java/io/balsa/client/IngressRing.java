@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A request is copied only once, into the ring. For a command or a session request, the bytes after the ids shown above are exactly the
  * payload of the log entry.
  *
- * <p>Threading: any number of threads offer, one polls. Ownership: offered buffers are borrowed for the call.
+ * <p>Threading: any thread may add requests, but only one thread may poll. Ownership: offered buffers are borrowed for the call.
  */
 public final class IngressRing {
     private static final int COMMAND = 1;

@@ -26,10 +26,10 @@ public final class Damage {
     }
 
     /**
-     * Returns the exception for bytes that the disk cannot read. The exception does not count as damage if the file was closed during the
-     * read, for example by an interrupt.
+     * Returns the exception for bytes that the disk cannot read. If the file was closed during the read, for example by an interrupt,
+     * the exception does not report damage.
      *
-     * @param e error that names file and offset
+     * @param e the read error, whose message contains the file and the offset
      */
     public static StorageException unreadable(final Path file, final IOException e) {
         if (e.getCause() instanceof ClosedChannelException) {
@@ -53,7 +53,7 @@ public final class Damage {
     private static String wayOut(final Path file) {
         final Path parent = file.toAbsolutePath().getParent();
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
-            return "nothing was changed; scripts/log repair "
+            return "nothing was changed; the command scripts/log repair "
                     + PathText.quoted(parent.resolve("..").normalize())
                     + " removes the damaged part of the log and the entries after it."
                     + " The node then gets the removed entries from the other members";

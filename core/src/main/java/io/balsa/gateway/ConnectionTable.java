@@ -102,7 +102,7 @@ final class ConnectionTable {
         }
     }
 
-    /** Returns the connection with an id, or null if it is closed. */
+    /** Returns the connection with the given id, or null if it is closed. */
     @Nullable
     GatewayConnection find(final long connectionId) {
         final int slot = slotOf(connectionId);
@@ -110,7 +110,7 @@ final class ConnectionTable {
         return connection != null && connection.isConnected() && connection.id() == connectionId ? connection : null;
     }
 
-    /** Returns the connection in a slot from 0 to {@link #capacity()}, or null if the slot is free. */
+    /** Returns the connection in a slot, or null if the slot is free. The slot must be less than {@link #capacity()}. */
     @Nullable
     GatewayConnection at(final int slot) {
         final GatewayConnection connection = slots[slot];

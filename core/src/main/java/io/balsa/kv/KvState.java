@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param compactedRevision oldest revision that can be read, -1 if no history was ever discarded
  * @param firstRecorded the history contains all changes from this revision on
  * @param keyCount number of keys
- * @param usedBytes memory of the contents and the history, in bytes
+ * @param usedBytes memory that the contents and the history use, in bytes
  * @param historyBytes length of the history, in bytes
  * @param limits how much history the store keeps
  */

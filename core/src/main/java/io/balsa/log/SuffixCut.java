@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
  * <p>The cut is recorded on disk for two reasons. First, after a crash, removed entries and their replacements must never be next to each
- * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So recovery
- * could not tell by index or term that the entry after a new entry is a removed one. Second, an interrupted cut must not look like damage
+ * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed
+ * entry followed a new entry, recovery could not detect this by index or term. Second, an interrupted cut must not look like damage
  * in the middle of the log. So the cut has three steps, each durable before the next:
  *
  * <ol>
@@ -53,7 +53,7 @@ record SuffixCut(long fromIndex, int fromOffset) {
      * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This completes steps 2 and 3. The later files
      * must already be emptied or deleted.
      *
-     * @param until end of the bytes that may differ from zero, exclusive
+     * @param until offset at which the overwriting ends, exclusive
      */
     void finish(final LogSegment segment, final int until) throws IOException {
         segment.cut(fromOffset, until);
@@ -61,8 +61,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Deletes the files of removed segments, except for one. The remaining file has the name of the first segment. A longer file replaces
-     * that one if possible, because the promised room may be in the longer file.
+     * Deletes the files of removed segments, except for one. If possible, the longest file is kept, because the log may have promised its
+     * room to new entries. The kept file gets the name of the first removed segment.
      *
      * @param removed the removed segments in order, at least one
      * @return the segment whose file remains

@@ -38,7 +38,7 @@ final class ClientRequests implements IngressHandler {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
     private static final byte[] NO_CREDENTIALS = {};
     private static final UnsafeBuffer OLD_VERSION = new UnsafeBuffer(
-            ("node and leader use a version of the peer protocol without reads on followers: ask the leader,"
+            ("this node and the leader use an old peer protocol without reads on followers; ask the leader,"
                             + " or upgrade all nodes and remove the setting peer.version")
                     .getBytes(StandardCharsets.UTF_8));
 
@@ -66,7 +66,7 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
-    /** The text with which a witness or a closing node rejects a read. Null on any other node. */
+    /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
     private @Nullable UnsafeBuffer whyNoReads;
 
     private boolean closing;
@@ -174,9 +174,9 @@ final class ClientRequests implements IngressHandler {
     }
 
     /**
-     * Returns whether all members respect the maximum response length that the log sets for a session. A member with an older release
-     * ignores this limit, and would store different responses. A member that is not connected is assumed to run an older release, because
-     * its release is not known.
+     * Returns whether all members respect a session's limit on the length of responses. The log contains this limit. A member with an older
+     * release ignores this limit, and would store different responses. A member that is not connected is assumed to run an older
+     * release, because its release is not known.
      */
     private boolean doAllLimitResponses() {
         final Membership members = raft.membership();

@@ -10,10 +10,10 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Decides whether the state of this node is fresh enough to answer a query without sending messages; see {@link ReadMode}.
  *
- * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
- * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
- * least as new as the recorded time. This recorded time is called the <em>proof</em>. All queries use the proof until it is too old. The
- * node renews the proof at half the maximum age, so queries normally do not wait.
+ * <p>For queries with a maximum age, this node must know how old its state is. So it records the current time and requests a read from
+ * the core, as for a linearizable query. When the node has applied the confirmed index, its state contains everything that was committed
+ * before the recorded time. This recorded time is called the <em>proof</em>. All queries use the proof until it is too old. The node
+ * renews the proof when the proof's age reaches half the maximum age, so queries normally do not wait.
  *
  * <p>Threading: the consensus duty cycle.
  */

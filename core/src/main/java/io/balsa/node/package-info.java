@@ -80,7 +80,7 @@
  *
  * <h2>Lost entries</h2>
  *
- * <p>A node may lose entries that it had acknowledged: its log was repaired, or its disk was emptied or replaced by an older state. The
+ * <p>A node may lose entries that it had acknowledged: its log was repaired, or its disk was emptied or restored from an old copy. The
  * core then restricts the node until it has caught up. For example, the node does not vote. {@code LostEntries} in
  * {@code io.balsa.consensus} contains the rules, and {@code docs/guarantees.md} lists the losses that are not noticed. The node has these
  * tasks:
@@ -121,8 +121,8 @@
  *
  * <h2>Replicas that differ</h2>
  *
- * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. So all nodes compute a
- * hash of their state at the same indexes ({@link io.balsa.apply.StateHashes}), and send it to each other.
+ * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. So all nodes compute hashes of their
+ * state at the same log indexes ({@link io.balsa.apply.StateHashes}), and exchange these hashes.
  * {@code StateComparison} reports the last index at which two replicas were equal, and the first at which they differed.
  *
  * <h2>Stage times</h2>

@@ -39,8 +39,8 @@ final class ApiServer implements AutoCloseable {
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
-     * Three memory limits are computed from the heap size divided by this number. They limit requests, answers of streams, and unary
-     * answers. The limits are low because the gateway copies a request twice on its way to the store.
+     * The heap size is divided by this number to compute a memory limit. Requests, answers of streams, and unary answers each have such a
+     * limit. The limits are low because the gateway copies a request twice on its way to the store.
      */
     private static final int HEAP_PARTS = 6;
 
@@ -56,7 +56,7 @@ final class ApiServer implements AutoCloseable {
     /**
      * Opens the port.
      *
-     * @param address port 0 for any free port
+     * @param address address to listen on; port 0 selects any free port
      * @param pages additional pages by their paths, for HTTP/1.1
      * @throws IOException if the port cannot be opened
      */

@@ -15,7 +15,7 @@ final class Headers {
         told = new ToldRevision(applied, System::nanoTime);
     }
 
-    /** Returns the newest revision that this node has sent in a header. */
+    /** Returns the tracker of the newest revision that this node has sent in a header. */
     ToldRevision told() {
         return told;
     }

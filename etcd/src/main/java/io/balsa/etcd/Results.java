@@ -33,7 +33,7 @@ final class Results {
                 : new RangeResponse(header, keyValues(result.records()), result.hasMore(), result.count());
     }
 
-    /** Sorts the records that were read, and returns at most the request's limit of them. See {@link Translation#isSortedAfterLimit}. */
+    /** Sorts the records that were read, and applies the request's limit to them. See {@link Translation#isSortedAfterLimit}. */
     private static RangeResponse sorted(
             final RangeRequest request, final List<KvRecord> found, final long count, final ResponseHeader header) {
         final List<KvRecord> sorted = new ArrayList<>(found);

@@ -36,7 +36,7 @@ final class LeaderCheck {
         final List<Long> clusters =
                 reports.stream().map(StatusReport::clusterId).distinct().toList();
         if (clusters.size() > 1) {
-            return Optional.of("the nodes are of different clusters: clusterIds=" + clusters
+            return Optional.of("the nodes belong to different clusters: clusterIds=" + clusters
                     + "; name the nodes of one cluster only");
         }
         return leaderProblem(reports);
@@ -59,6 +59,6 @@ final class LeaderCheck {
         return serves
                 ? Optional.empty()
                 : Optional.of("the leader has not applied any entry yet: leader=" + leaders.get(0) + ", nodes=" + nodes
-                        + "; check that a majority runs");
+                        + "; check that a majority of the nodes is running");
     }
 }

@@ -97,7 +97,7 @@ public class WriteWayBenchmark {
                     .getField("DIRECT")
                     .get(null);
         } catch (final ReflectiveOperationException e) {
-            throw new IOException("this Java cannot bypass the page cache: cause=" + e, e);
+            throw new IOException("this JVM cannot bypass the page cache: cause=" + e, e);
         }
     }
 

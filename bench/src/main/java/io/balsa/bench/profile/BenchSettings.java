@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checked values of all {@link BenchSetting}s. */
+/** The validated values of all {@link BenchSetting}s. */
 public final class BenchSettings {
     private static final double NS_PER_SECOND = 1e9;
 

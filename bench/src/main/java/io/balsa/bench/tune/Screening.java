@@ -98,8 +98,8 @@ record Screening(List<Effect> effects, double error, double margin) {
     }
 
     /**
-     * Returns the effect of a change in one block. Failed trials are ignored: a trial combines many changes, and most of them did not
-     * cause its failure. Otherwise a harmless change could look harmful just because it was part of two failed trials.
+     * Returns the effect of a change in one block. Failed trials are left out of the mean costs. A trial combines many changes, and most
+     * of them did not cause its failure. If failed trials were included, these harmless changes could look harmful.
      */
     private static double effectInBlock(final List<Trial> members, final Factor factor, final Objective objective) {
         final double[] changed = costs(members, factor, true, objective);

@@ -46,7 +46,8 @@ class LeaderCheckTest {
                 new NodeAnswer("c:3", new Reports().cluster(8).of(3), "");
 
         assertThat(LeaderCheck.problem(List.of(answer(1), stranger)))
-                .contains("the nodes are of different clusters: clusterIds=[7, 8]; name the nodes of one cluster only");
+                .contains("the nodes belong to different clusters: clusterIds=[7, 8]; name the nodes of one cluster"
+                        + " only");
     }
 
     private static NodeAnswer answer(final int nodeId) {

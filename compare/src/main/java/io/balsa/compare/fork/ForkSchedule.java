@@ -8,8 +8,9 @@ import java.util.Random;
 /**
  * Determines the order of the forks. In each block, every arm runs every benchmark once.
  *
- * <p>The speed of a machine changes over time. The forks of one block and benchmark therefore run together, one per arm, and their
- * iterations take {@link Turns}. A change of speed then affects all arms equally. Each block runs the benchmarks in a new random order.
+ * <p>The speed of a machine changes over time. So for each benchmark of a block, one fork of every arm is started, and these forks
+ * run their iterations alternately ({@link Turns}). A change of speed then affects all arms equally. Each block runs the benchmarks in a
+ * new random order.
  */
 public final class ForkSchedule {
     private final List<Contest> contests;
@@ -24,7 +25,7 @@ public final class ForkSchedule {
         random = new Random(seed);
     }
 
-    /** Returns the next block, in random order. */
+    /** Returns the benchmarks of the next block, in random order. */
     public List<Contest> nextBlock() {
         final List<Contest> order = new ArrayList<>(contests);
         Collections.shuffle(order, random);

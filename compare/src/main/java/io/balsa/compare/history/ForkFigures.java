@@ -44,7 +44,7 @@ public final class ForkFigures {
                 : Optional.empty();
     }
 
-    /** Returns how much arm B differs from arm A, keyed by the name of the figure. The forks must have taken turns. */
+    /** Returns how much arm B differs from arm A, keyed by the name of the figure. The forks must have run alternately. */
     public static Map<String, Estimate> effects(final List<ForkRecord> forks, final String armA, final String armB) {
         final Map<String, Estimate> effects = new LinkedHashMap<>();
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {

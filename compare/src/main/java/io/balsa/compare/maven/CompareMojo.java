@@ -135,8 +135,8 @@ public final class CompareMojo extends AbstractMojo {
     }
 
     /**
-     * Returns the kept build of {@code -Dbaseline}, if requested. The goal calls this method first, so a wrong name is reported before
-     * anything is built.
+     * Returns the kept build that {@code -Dbaseline} names, or null without that option. This method runs first, so a wrong name is
+     * reported before anything is built.
      */
     private @Nullable Build earlier(final BuildStore store) throws IOException {
         for (final String name : new String[] {save, baseline}) {

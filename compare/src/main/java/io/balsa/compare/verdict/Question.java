@@ -9,7 +9,7 @@ package io.balsa.compare.verdict;
  * happens in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
- * @param look number of the look at the same comparison, from 1
+ * @param look number of this look; the first look at a comparison has the number 1
  */
 public record Question(double margin, int look) {
     /** Probability that the first look (judgement of a comparison) reports a change although the code is identical. */

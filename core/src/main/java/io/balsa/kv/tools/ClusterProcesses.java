@@ -147,8 +147,9 @@ public final class ClusterProcesses extends ClusterFolder {
     ClusterProcesses withJoining(final int leastId, final boolean isWitness) {
         if (joiningId != NO_NODE) {
             if (node(joiningId).isWitness() != isWitness) {
-                throw new ClusterException("an earlier add was interrupted: node=" + joiningId + "; repeat it "
-                        + (isWitness ? "without" : "with") + " --witness, or run: cluster remove " + joiningId);
+                throw new ClusterException("an earlier 'cluster add' was interrupted: node=" + joiningId
+                        + "; repeat it " + (isWitness ? "without" : "with") + " --witness, or run: cluster remove "
+                        + joiningId);
             }
             return this;
         }
@@ -280,15 +281,15 @@ public final class ClusterProcesses extends ClusterFolder {
         if (!running.isEmpty()) {
             throw new ClusterException("a cluster of " + nodes().size() + " nodes is already running: folder="
                     + folder()
-                    + ", running=" + running + "; to start one of its nodes: cluster restart I; for a new cluster,"
-                    + " stop this one, or use another folder with --dir");
+                    + ", running=" + running + "; to start one of its nodes, run 'cluster restart I'."
+                    + " For a new cluster, stop this one, or use another folder with --dir");
         }
         new NodesElsewhere(this).checkNone();
         if (size != nodes().size()) {
             throw new ClusterException("the folder contains a cluster of another size: folder=" + folder()
                     + ", nodes=" + nodes().size() + ", wanted=" + size
-                    + "; start it without a number, and change its size with: cluster add, cluster remove I; for a new"
-                    + " cluster, use another folder with --dir");
+                    + "; run 'cluster start' without the number of nodes. Then change the size with 'cluster add' or"
+                    + " 'cluster remove I'. For a new cluster, use another folder with --dir");
         }
     }
 
@@ -377,8 +378,8 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
-        // Check the settings, but discard the result. It includes defaults, which an older release might not be able to
-        // read.
+        // Parse the settings only to check them. The parsed settings are not stored, because they include defaults that
+        // an older release might not be able to read.
         NodeConfig.fromProperties(settings);
         if (!node.isWitness()) {
             settings.putAll(ClusterEtcd.ofNode(

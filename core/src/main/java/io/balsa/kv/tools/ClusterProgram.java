@@ -27,8 +27,8 @@ import picocli.CommandLine.ScopeType;
         footer = {
             "",
             "Write -- before a key or value that begins with -, as in: cluster put -- temperature -5",
-            "Exit codes: 0 success, 1 failure (also: no such key, not the expected value), 2 invalid arguments,",
-            "3 success, but the output could not be written"
+            "Exit codes: 0 success; 1 failure, missing key or unexpected value; 2 invalid arguments;",
+            "3 the command succeeded, but its output could not be written"
         })
 public final class ClusterProgram {
     /** A node is usually ready two seconds after its start. It can need ten times as long when other programs keep all cores busy. */
@@ -94,7 +94,7 @@ public final class ClusterProgram {
                             paramLabel = "PORT",
                             description = "First port to try; default: "
                                     + ClusterStart.DEFAULT_FIRST_PORT
-                                    + ". An existing cluster uses its earlier first port.")
+                                    + ". For an existing cluster, the default is its previous first port.")
                     final @Nullable Integer wantedPort,
             @Option(
                             names = "--profile",
@@ -198,7 +198,7 @@ public final class ClusterProgram {
             @Parameters(
                             arity = "0..1",
                             paramLabel = "I",
-                            description = "Id of the new node, which must be running; only with --at.")
+                            description = "Id of the new node, which must be running. Requires --at.")
                     final @Nullable Integer nodeId,
             @Option(
                             names = "--at",
@@ -211,7 +211,7 @@ public final class ClusterProgram {
                     final boolean isWitness) {
         if (isWitness && addresses != null) {
             throw new IllegalArgumentException(
-                    "--witness is only for a new node on this machine; start the node with witness=1, and omit the option");
+                    "--witness is not allowed with --at; start the node with witness=1, and omit --witness");
         }
         if ((nodeId == null) != (addresses == null)) {
             throw new IllegalArgumentException("give both the node id and --at, or neither; for a running"
@@ -316,7 +316,7 @@ public final class ClusterProgram {
     }
 
     /**
-     * Finds the cluster of a {@code --dir} option.
+     * Finds the cluster in the folder that the option {@code --dir} names.
      *
      * @param folder null when the option was not given
      * @throws ClusterException when the folder has no cluster, or is a copy of a running cluster's folder

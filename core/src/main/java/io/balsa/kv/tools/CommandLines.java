@@ -168,7 +168,7 @@ final class CommandLines {
             return "; write " + ADDRESSES + " after the command, not before it";
         }
         if (List.of(arguments).contains("--")) {
-            return "; after -- only keys and values are allowed, write options before it";
+            return "; only keys and values may follow '--', so write options before it";
         }
         if (error instanceof UnmatchedArgumentException unmatched) {
             final String word = unmatched.getUnmatched().get(0);
@@ -192,7 +192,7 @@ final class CommandLines {
         }
         final boolean isWordTooMany = error instanceof UnmatchedArgumentException unmatched
                 && unmatched.getUnmatched().stream().noneMatch(word -> word.startsWith("-"));
-        return isWordTooMany ? "; put a key or value that contains spaces in quotes" : "";
+        return isWordTooMany ? "; if a key or value contains spaces, put it in quotes" : "";
     }
 
     private static String insteadOfAddresses(final CommandSpec command) {

@@ -106,7 +106,7 @@ final class TxnWords {
         final String word = next(verb);
         if (!word.matches("[1-9][0-9]{0,17}")) {
             throw new IllegalArgumentException(
-                    "not a revision after " + verb + ": " + word + "; use a number that scan --revisions prints");
+                    "not a revision: " + word + "; '" + verb + "' needs a number that 'scan --revisions' prints");
         }
         return Long.parseLong(word);
     }
@@ -114,7 +114,7 @@ final class TxnWords {
     private byte[] key(final String verb) {
         final byte[] key = bytes(verb);
         if (key.length == 0) {
-            throw new IllegalArgumentException("the key is empty in '" + verb + "'; use 1 byte or more");
+            throw new IllegalArgumentException("the key is empty in '" + verb + "'; a key needs at least 1 byte");
         }
         return key;
     }

@@ -225,7 +225,7 @@ class CommandLineTest {
             value = {
                 "stat              | did you mean",
                 "put temperature -x | write -- before a key or value that begins with -",
-                "put greeting hello world | put a key or value that contains spaces in quotes",
+                "put greeting hello world | if a key or value contains spaces, put it in quotes",
             })
     void shouldSuggestACorrectionWhenAnArgumentIsUnknown(final String line, final String advice) {
         assertThat(cluster(line)).isEqualTo(2);

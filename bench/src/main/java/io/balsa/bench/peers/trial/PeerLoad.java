@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One workload, which is the same for all compared systems.
  *
- * @param outstanding outstanding commands of a closed loop, 0 for an open one
- * @param ratePerSecond rate of an open loop, 0 for a closed one
+ * @param outstanding number of outstanding commands in a closed loop; 0 for an open loop
+ * @param ratePerSecond commands per second in an open loop; 0 for a closed loop
  * @param commandBytes size of each command
  * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
  *     until a new command is answered.
