@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "Runs the benchmarks of the commit path with the allocation profiler. This takes about six minutes. A"
                     + " benchmark that allocates runs again under async-profiler, which draws a flame graph of the"
                     + " allocations.",
-            "Exit codes: 0 nothing allocates; 1 something does; 3 it could not be measured; 64 usage error."
+            "Exit codes: 0 nothing allocates; 1 something allocates; 3 the measurement failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -36,7 +36,8 @@ final class AllocCommand implements Callable<Integer> {
             names = "--include",
             paramLabel = "REGEX",
             defaultValue = PathOrder.STEADY,
-            description = "Run only benchmarks whose name contains this. Default: the benchmarks of the commit path.")
+            description = "Run only benchmarks whose name contains a match of REGEX. Default: the benchmarks of"
+                    + " the commit path.")
     private String include;
 
     @Option(
@@ -49,8 +50,8 @@ final class AllocCommand implements Callable<Integer> {
             names = "--iteration-ms",
             paramLabel = "MS",
             defaultValue = "200",
-            description = "Duration of each iteration. There are three for warm-up and three measured ones. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Duration of each iteration. Each benchmark runs three warm-up iterations and three measured"
+                    + " iterations. Default: ${DEFAULT-VALUE}.")
     private String iterationMs;
 
     @Option(

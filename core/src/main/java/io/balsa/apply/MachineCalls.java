@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so the command
- *       fails on all nodes. If the exception stopped the node, it would stop all nodes, and again after each restart.
+ *       fails on all nodes. If the exception stopped the node, all nodes would stop, and they would stop again after each restart.
  *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. If the exception stopped the node,
  *       the client would repeat the request on the next node, until all nodes had stopped.
  *   <li>If {@link #beginSnapshot} throws, there is no snapshot. If the exception stopped the node, it would stop every node at its next
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>An exception does stop the node if its cause is local to this node, such as its memory, its disk or its JVM.
  * </ul>
  *
- * <p>Checked exceptions are handled in the same way. The methods do not declare any, but Kotlin, Groovy and Scala can throw them anyway.
+ * <p>Checked exceptions are handled in the same way. The state machine's methods declare no checked exceptions, but Kotlin, Groovy and
+ * Scala code can still throw them.
  *
  * <p>Threading: the apply thread.
  */
@@ -155,7 +156,7 @@ final class MachineCalls {
     /** Handles an exception from a method that returns a hash. Such a method changes nothing, so the node continues. */
     void onHashFailed(final Throwable thrown) {
         throwUnlessHarmless(thrown);
-        onFailed("when it was asked for a hash of its state, which is therefore not compared", thrown);
+        onFailed("when it was asked for a hash of its state, so the state is not compared", thrown);
     }
 
     /**
@@ -217,8 +218,8 @@ final class MachineCalls {
     }
 
     /**
-     * Rethrows an error if it must stop the node. This is for calls that do not change the state, such as queries. In such a call, an
-     * {@code OutOfMemoryError} or a stack overflow does no damage, and is not rethrown.
+     * Rethrows an error if the node must stop because of it. This is for calls that do not change the state, such as queries. In such a
+     * call, an {@code OutOfMemoryError} or a stack overflow does no damage, and is not rethrown.
      */
     static void throwUnlessHarmless(final Throwable thrown) {
         if (thrown instanceof VirtualMachineError error

@@ -83,7 +83,7 @@ public final class ReadQueue {
     /**
      * Adds a query.
      *
-     * @param readId id of the read that the consensus core must confirm, at least the id of the previous query
+     * @param readId id of the read that the consensus core must confirm; must not be lower than the read id of the previous query
      * @return false if the queue is full; the caller may try again after some queries were executed
      * @throws IllegalArgumentException if the query is too long, or if the read id decreases
      */
@@ -111,8 +111,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Adds a request for events. The request waits like a query. The wait ensures that this node has the session, and all events that the
-     * client has already received.
+     * Adds a request for events. The request waits like a query. After the wait, this node knows the session. It also has every event that
+     * the client has already received.
      *
      * @param buffer contains the id of the session and the number of the last event that the client has, as two little-endian longs
      * @return false if the queue is full

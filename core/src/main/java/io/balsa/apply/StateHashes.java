@@ -11,8 +11,8 @@ import org.agrona.concurrent.NanoClock;
  *
  * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash}
  * is used, but only at the indexes that {@link HashPace} allows. The highest bits of a hash from {@code stateHash} are
- * set to a fixed value. This mark prevents a comparison with a quick hash, which a node with a newer build of the state machine may
- * report.
+ * set to a fixed value. This mark ensures that such a hash is never compared with a quick hash. Another node may report quick hashes if it
+ * runs a newer build of the state machine.
  *
  * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the agent need not check after each
  * entry whether a hash is due.
@@ -95,7 +95,7 @@ public final class StateHashes {
         return nextIndex;
     }
 
-    /** Notes the length of the state in a snapshot that is being loaded. Threading: as {@link ApplyAgent#restore}. */
+    /** Records the size of the state, in bytes, when a snapshot is being loaded. Threading: as {@link ApplyAgent#restore}. */
     void onLoading(final long lengthBytes) {
         pace.onLoaded(lengthBytes);
     }

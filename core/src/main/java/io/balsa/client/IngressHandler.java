@@ -13,7 +13,7 @@ public interface IngressHandler {
     /**
      * Receives a command.
      *
-     * @param buffer holds a {@code CommandEntry} of the entry schema and the bytes of the command: exactly the payload of the log entry
+     * @param buffer holds the payload of the log entry: a {@code CommandEntry} (see the entry schema), followed by the bytes of the command
      */
     boolean onCommand(long connectionId, long sessionId, long sequence, DirectBuffer buffer, int offset, int length);
 

@@ -189,7 +189,8 @@ final class RequestEncoder {
     }
 
     /**
-     * Writes a command frame without its checksum at {@code at}. The frame takes {@link CommandFrame#HEAD_LENGTH} bytes plus the command.
+     * Writes a command frame at offset {@code at}, without its checksum. The frame takes {@link CommandFrame#HEAD_LENGTH} bytes plus the
+     * command.
      */
     void command(
             final MutableDirectBuffer out,
@@ -208,7 +209,7 @@ final class RequestEncoder {
         out.putBytes(at + CommandFrame.HEAD_LENGTH, command, offset, length);
     }
 
-    /** Writes a query frame without its checksum at {@code at}. The frame takes {@link #QUERY_HEAD_LENGTH} bytes plus the query. */
+    /** Writes a query frame at offset {@code at}, without its checksum. The frame takes {@link #QUERY_HEAD_LENGTH} bytes plus the query. */
     void query(
             final MutableDirectBuffer out,
             final int at,

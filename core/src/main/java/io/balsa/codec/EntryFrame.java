@@ -21,7 +21,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>The seal is a checksum with a special value: it makes the CRC32C of the whole frame zero. The CRC32C of several consecutive frames is
  * then also zero. So a single CRC32C computation can check many frames, which is much faster for small entries. The leader computes the
- * seal once, and every reader checks it. If the length is damaged, the check covers the wrong bytes and fails, too.
+ * seal once, and every reader checks it. If the length is damaged, the check covers the wrong bytes, so it also detects this damage.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
@@ -36,12 +36,12 @@ public final class EntryFrame {
     /** The highest value, in bytes, that the setting for the maximum command length may have. */
     public static final int MAX_COMMAND_LENGTH = 8 << 20;
     /**
-     * Length of the longest payload: the longest command, and its header. It does not depend on a node's settings, because every log must
-     * have space for an entry that any leader accepted.
+     * Length of the longest payload, which is the longest command plus its header. It does not depend on a node's settings, because every
+     * log must have space for an entry that any leader accepted.
      */
     public static final int MAX_PAYLOAD_LENGTH = MAX_COMMAND_LENGTH + 1024;
 
-    /** Offset of the length in bytes (header and payload). */
+    /** Offset of the length field, which holds the length of header and payload in bytes. */
     public static final int LENGTH_OFFSET = 0;
     /** Offset of the entry type, an {@link EntryType} code. */
     public static final int TYPE_OFFSET = 4;
@@ -73,7 +73,7 @@ public final class EntryFrame {
         return length / ALIGNMENT * ALIGNMENT - SEAL_LENGTH - HEADER_LENGTH;
     }
 
-    /** Returns the distance in bytes from the start of a frame with this length field to the start of the next frame. */
+    /** Returns the distance in bytes from the start of a frame to the start of the next frame, given the first frame's length field. */
     public static int align(final int frameLength) {
         return BitUtil.align(frameLength + SEAL_LENGTH, ALIGNMENT);
     }

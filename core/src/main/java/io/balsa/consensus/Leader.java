@@ -150,8 +150,8 @@ final class Leader {
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
-     * <p>A removed leader may still propose a change that has no effect. Changes are made one at a time, so that entry proves to the
-     * members that the leader's removal is committed.
+     * <p>A removed leader may still propose a change that has no effect. The entry of this change proves to the members that the leader's
+     * removal is committed, because changes are made one at a time.
      *
      * @return index of the entry, or a {@link Refusal}
      */
@@ -239,8 +239,9 @@ final class Leader {
             return;
         }
         if (index > state.lastIndex()) {
-            throw new InvariantViolation("a follower acknowledged what was never sent: index=" + index + ", lastIndex="
-                    + state.lastIndex() + ", peerId=" + tracker.memberAt(slot) + ", term=" + state.term());
+            throw new InvariantViolation("a follower acknowledged an entry that was never sent: index=" + index
+                    + ", lastIndex=" + state.lastIndex() + ", peerId=" + tracker.memberAt(slot) + ", term="
+                    + state.term());
         }
         if (progress.onAppendAccepted(index, state.terms().baseIndex() + 1)) {
             quorumMoved = true;
@@ -261,7 +262,7 @@ final class Leader {
     }
 
     /**
-     * Handles a follower that asks for the confirmation of its reads.
+     * Handles a follower's request to confirm its reads.
      *
      * @param unanimous whether all other voters must confirm, because the follower has lost acknowledged entries. The earlier
      *     acknowledgements of this follower then no longer count

@@ -7,8 +7,8 @@ package io.balsa.consensus;
  * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers keep
  * increasing when the term changes.
  *
- * <p>The start time of a round comes from the last call of {@link #onClock} before the round. This time may be too early, but never too
- * late. So a lease that starts at this time never ends too late (dissertation, 6.4.1).
+ * <p>The start time of a round comes from the last call of {@link #onClock} before the round. This time may be earlier than the real start,
+ * but is never later. So a lease that starts at this time never ends too late (dissertation, 6.4.1).
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link LocalPort} of a {@link ClientGateway}. Clients connect here, and signal that there is work.
  *
- * <p>Threading: any thread connects and signals. The methods that {@link LocalAcceptor} uses may be called only by the gateway's thread.
+ * <p>Threading: any thread may connect and signal. The methods that {@link LocalAcceptor} uses may be called only by the gateway's thread.
  */
 final class GatewayLocalPort implements LocalPort {
     private final GatewayConfig config;

@@ -27,7 +27,7 @@ public enum KvStatus {
      * in one command, and for too many alarms. Nothing was changed.
      */
     TOO_MANY_OPERATIONS(10),
-    /** The request needs a user; nothing was changed. */
+    /** The request must come from an authenticated user; nothing was changed. */
     USER_REQUIRED(11),
     /** The login has expired, or the user was removed, or the user's password has changed; nothing was changed. */
     INVALID_TOKEN(12),

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * opened.
  *
  * <p>A cursor on the thread that appends reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes
- * were verified when they were appended, are probably in the processor's cache, and cause no page fault. This cursor then does not notice
- * damage to the entry's copy in the file.
+ * were verified when they were appended, are probably in the processor's cache, and cause no page fault. In that case, the cursor does not
+ * notice damage to the entry's copy in the file.
  *
  * <p>Threading: one owner.
  */

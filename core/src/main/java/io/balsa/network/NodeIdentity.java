@@ -4,7 +4,7 @@ package io.balsa.network;
  * The identity of a node. The node sends it to the other members.
  *
  * @param clusterId id of the cluster; nodes of different clusters reject each other
- * @param nodeId id of the node, from 1, unique in the cluster
+ * @param nodeId id of the node, at least 1 and unique in the cluster
  * @param incarnation random number, created with the node's data directory; it changes if the node restarts with
  *     another directory
  */

@@ -84,8 +84,8 @@ public final class PeerMessage {
     }
 
     /**
-     * Returns whether any of three terms, indexes or ids is negative or extremely high. No cluster reaches such high values, and accepting
-     * one would make the node's counters overflow.
+     * Returns whether any of three values is negative or extremely high. Each value is a term, an index or an id. No cluster reaches such
+     * high values, and accepting one would make the node's counters overflow.
      */
     static boolean isOutOfRange(final long a, final long b, final long c) {
         return (a | b | c) >>> NUMBER_BITS != 0;

@@ -44,13 +44,15 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
-    /** Whether a command was still waiting at the start of this duty cycle, although its time entry is already in the log. */
+    /** Whether this duty cycle reuses an earlier time entry, because the command that the entry was written for still waits for space. */
     private boolean isKept;
     /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;
     /** Whether a command has arrived in this duty cycle after the clock was set. */
     private boolean isFollowed;
-    /** Time in the last time entry that this node has appended as leader. The next two fields hold the index and the term of that entry. */
+    /**
+     * Timestamp of the last time entry that this node has appended as leader. The next two fields hold its index and term.
+     */
     private long writtenMs;
 
     private long writtenIndex;
@@ -141,8 +143,8 @@ final class LeaderClock {
     }
 
     /**
-     * Handles the rejection of a request. If the rejected command was waiting for space, the next command must not reuse the time entry of
-     * the rejected command.
+     * Handles the rejection of a request. A rejected command that was waiting for log space already has a time entry. The next command must
+     * not reuse that entry.
      */
     void onRefused() {
         isKept = false;

@@ -44,7 +44,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
     /** Pause between two attempts to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
-    /** Makes closing wait for a thread without ever interrupting it. An interrupt would close the file that the thread writes or syncs. */
+    /** With this timeout, closing never interrupts a thread. An interrupt would close the file that the thread writes or syncs. */
     private static final int NO_TIMEOUT = 0;
 
     private final NodeConfig config;
@@ -171,8 +171,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Sends a command to the cluster, which commits and applies it exactly once. This node need not be the leader. The command passes the
      * same checks as a command from any other client, but reaches this node through memory.
      *
-     * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all commands and queries of
-     * this object share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
+     * <p>The future behaves as in {@link io.balsa.client.BalsaClient#commandAsync}. All commands and queries of this object complete on one
+     * shared thread. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
      *
      * <p>Do not call this method from the state machine. The state machine runs on every node and replays commands after a restart, so it
      * would submit the new command many times.
@@ -270,9 +270,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Changes the members of the cluster. First start each new node with an {@linkplain NodeConfig.Builder#advertise advertised} address
      * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
-     * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
-     * then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. If that majority
-     * needs new voters, they have the whole log by then.
+     * <p>When the future is complete, a majority of the resulting voters knows that the change is committed. Nodes that are no longer
+     * voters may then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. New voters
+     * that are needed for this majority already have the whole log when the future completes.
      *
      * <p>A new voter is a learner until it has the whole log. The change is rejected if the new voter is disconnected for an election
      * timeout, or stores nothing for several election timeouts. That node may then stay a learner.

@@ -5,7 +5,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.consensus.Role;
 
 /**
- * Informs the parts of a node that its role or its leader has changed.
+ * Informs the parts of a node that the node's role or leader has changed.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -39,7 +39,7 @@
  * </pre>
  *
  * <p>Each part has its own checksum, and starts and ends at a sector boundary. The last record contains a checksum over all these
- * checksums. So parts of two files cannot form a valid file. The checksums cover every byte of the file.
+ * checksums. So a mix of parts from two different files is never a valid file. The checksums cover every byte of the file.
  *
  * <p>All copies of the file have the same bytes on all nodes. So any node that has the file can send its parts exactly as they are on disk.
  * The receiver checks the original checksums. The head names the node that created the file. A node accepts files from all nodes of its

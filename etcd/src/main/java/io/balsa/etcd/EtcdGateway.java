@@ -31,8 +31,7 @@ public final class EtcdGateway implements KvGateway {
 
     private static final int MAX_THREADS = 4;
     /**
-     * Maximum time between two checks for changes. It can be long, because at each new revision the store wakes the thread that serves the
-     * watches.
+     * Maximum time between two checks for changes. It can be long, because the store wakes the watch thread at each new revision.
      */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
@@ -63,7 +62,7 @@ public final class EtcdGateway implements KvGateway {
     public AutoCloseable start(final RaftNode node, final KvStateMachine store, final Properties properties) {
         final EtcdSettings settings = EtcdSettings.of(properties, node.config());
         final Running running = new Running(node, store, settings);
-        LOGGER.log(System.Logger.Level.INFO, "serves clients of etcd: port={0,number,#}", running.port());
+        LOGGER.log(System.Logger.Level.INFO, "the gateway serves clients of etcd: port={0,number,#}", running.port());
         return running;
     }
 

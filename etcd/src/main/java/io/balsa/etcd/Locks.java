@@ -28,8 +28,9 @@ import java.util.concurrent.CompletionStage;
  * Acquires and releases locks for clients of etcd. An election is a lock, too: its holder is the leader. {@link KvLockKeys} describes how the
  * clients wait.
  *
- * <p>All calls with the same lease use the same key, even on different nodes. So each call writes the key. A failed call deletes the key
- * only if no other call has written it afterwards. Otherwise, a cancelled call could release the lock that its retry has acquired.
+ * <p>All calls with the same lease use the same key, even on different nodes. Each call writes the key, even if it exists. A failed call
+ * deletes the key only if no other call has written it afterwards. Otherwise, a cancelled call could release the lock that its retry has
+ * acquired.
  *
  * <p>Threading: any thread.
  */

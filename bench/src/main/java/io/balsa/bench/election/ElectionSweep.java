@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Computes every curve (line) of figure 16 of the Raft paper. Each line is computed with the paper's rules and with Balsa's rules, on a
+ * Computes every curve of figure 16 of the Raft paper. Each curve is computed with the paper's rules and with Balsa's rules, on a
  * slow disk and on a fast disk.
  *
  * <p>The paper reports a "broadcast time" of about 15 ms on gigabit Ethernet (dissertation, 9.4). That time is a network round trip plus a
@@ -36,7 +36,7 @@ public final class ElectionSweep {
     /**
      * Creates a sweep.
      *
-     * @param trials number of trials for each line, at least 10
+     * @param trials number of trials for each curve, at least 10
      * @param seed seed of all trials
      */
     public ElectionSweep(final int trials, final long seed) {

@@ -6,8 +6,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which commands were acknowledged. Of the commands that are sent after a crash, also records when the first one is
- * acknowledged.
+ * Records which commands were acknowledged. Also records the time of the first acknowledgement for a command sent after a crash.
  *
  * <p>Threading: see {@link CommandPort}. Any thread may call {@link #onCrash}. Read the results only after the load has ended.
  */

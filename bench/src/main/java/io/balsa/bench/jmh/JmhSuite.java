@@ -105,7 +105,7 @@ public final class JmhSuite {
      * The results of the benchmarks.
      *
      * @param measured the results, in the order in which the benchmarks ran
-     * @param failures one line with the reason for each benchmark that failed, or whose JVM ended too early
+     * @param failures one line for each benchmark that failed or whose JVM ended too early; the line gives the reason
      */
     public record Outcome(List<MicroRecord> measured, List<String> failures) {}
 
@@ -115,7 +115,7 @@ public final class JmhSuite {
         /**
          * Called when a benchmark starts.
          *
-         * @param number number of the benchmark, from 1
+         * @param number number of the benchmark; the first has number 1
          * @param name name with parameters
          */
         void onBenchmark(int number, String name);

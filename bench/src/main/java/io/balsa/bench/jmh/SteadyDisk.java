@@ -17,8 +17,8 @@ import org.openjdk.jmh.infra.Blackhole;
  */
 final class SteadyDisk implements Disk {
     /**
-     * Cost of a sync in tokens of {@link Blackhole#consumeCPU}, about 10 us. This is high enough for a comparison to detect one
-     * additional sync per batch, but too low to hide the other costs.
+     * Cost of a sync in tokens of {@link Blackhole#consumeCPU}, about 10 us. This is high enough for a comparison to detect one additional
+     * sync per batch. It is also low enough that the other costs stay visible.
      */
     private static final int SYNC_TOKENS = 5_000;
 

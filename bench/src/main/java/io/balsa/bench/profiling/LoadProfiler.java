@@ -49,7 +49,7 @@ public final class LoadProfiler implements AutoCloseable {
      *
      * @param place existing directory for the nodes' data
      * @param logs existing directory for the nodes' output
-     * @param outstanding number of outstanding commands, from 1
+     * @param outstanding number of outstanding commands, at least 1
      * @throws IOException if a directory cannot be created
      */
     public static LoadProfiler start(final Profile profile, final Path place, final Path logs, final int outstanding)

@@ -83,8 +83,8 @@ final class RunTables {
     /** Loads at fixed rates. */
     Table openLoops() {
         final Table table = loadTable(
-                "Open loop: latency in ms from the intended time of sending; service: from the actual time"
-                        + durability(),
+                "Open loop: latency in ms" + durability()
+                        + ". Latency counts from the intended time of sending, service time from the actual time",
                 "rate/s",
                 "commands/s",
                 "service p50");
@@ -108,9 +108,9 @@ final class RunTables {
 
     private static String where(final ClusterRecord cluster) {
         return switch (cluster.form()) {
-            case PROCESSES -> cluster.nodes() + " nodes in processes";
-            case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load";
-            case ADDRESSES -> "nodes named: " + cluster.nodes();
+            case PROCESSES -> cluster.nodes() + " nodes in separate processes";
+            case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load generator";
+            case ADDRESSES -> "cluster already running, nodes: " + cluster.nodes();
         };
     }
 

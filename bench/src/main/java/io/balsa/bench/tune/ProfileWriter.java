@@ -36,7 +36,7 @@ final class ProfileWriter {
     /**
      * Writes a profile and replaces an existing one with the same name.
      *
-     * @param circumstances circumstances of the search, as text that can end a sentence
+     * @param circumstances phrase for the README that names the command, machine, JVM and commit of the search
      * @param reasons reasons why the candidate is better, one line each
      * @return the folder of the profile
      */
@@ -87,8 +87,8 @@ final class ProfileWriter {
         final List<String> lines = new ArrayList<>();
         lines.add("# " + name);
         lines.add("");
-        lines.add("`" + from + "`, " + circumstances
-                + ". It applies only to such machines. On another machine, run the search again.");
+        lines.add("This is the profile `" + from + "`, " + circumstances
+                + ". It applies only to machines of the same kind. On another machine, run the search again.");
         lines.add("");
         lines.add("| changed | from | to |");
         lines.add("|---|---|---|");
@@ -98,7 +98,7 @@ final class ProfileWriter {
                     "| " + factor + ": " + changed.meaning() + " | " + changed.before() + " | " + level.label() + " |");
         });
         lines.add("");
-        lines.add("Compared with `" + from + "`, in turns on new clusters:");
+        lines.add("Compared with `" + from + "` (the two profiles ran alternately, on new clusters):");
         lines.add("");
         reasons.forEach(reason -> lines.add("- " + reason));
         return lines;

@@ -55,7 +55,8 @@ class TuneRunTest {
         final Path folder = profiles.resolve(SampleTuning.NAME);
 
         assertThat(Files.readString(folder.resolve("README.md")))
-                .startsWith("# tuned\n\n`default`, tuned by `scripts/bench tune --objective balanced` on Xeon, 2 cores")
+                .startsWith("# tuned\n\nThis is the profile `default`, tuned by"
+                        + " `scripts/bench tune --objective balanced` on Xeon, 2 cores")
                 .contains("| batch: requests and entries per duty cycle | 1024 | 128 |")
                 .contains("- mean of all three -");
         assertThat(Files.readAllLines(folder.resolve("node.properties")))

@@ -23,7 +23,10 @@ public enum Metric implements Quantity {
         }
     };
 
-    /** Minimum ratio of processor time to wall time for code that never waits. It is checked against the forks' 75th percentile. */
+    /**
+     * Minimum ratio of processor time to wall time for code that never waits. The 75th percentile of this ratio over the forks is compared
+     * with this minimum.
+     */
     private static final double LEAST_SHARE = 0.9;
 
     /**
@@ -93,8 +96,9 @@ public enum Metric implements Quantity {
     }
 
     /**
-     * Returns the logarithm of the ratio between the times of two forks whose iterations took turns. Each round gives one ratio, and the median
-     * of these ratios is used. If the forks have different numbers of iterations, the ratio of their median times is used.
+     * Compares two forks whose iterations ran alternately, and returns the logarithm of the ratio of their times. Each round gives one
+     * ratio, and the median of these ratios is used. If the forks have different numbers of iterations, the ratio of their median times is
+     * used.
      */
     @Override
     public double logRatio(final ForkRecord one, final ForkRecord other) {

@@ -6,6 +6,6 @@ public enum ProgressState {
     PROBE,
     /** The logs agree. The leader sends appends without waiting for the replies. */
     REPLICATE,
-    /** The follower needs entries that the leader no longer has. The leader sends no appends until a snapshot has arrived. */
+    /** The follower needs entries that the leader no longer has. The leader sends no appends until the follower has received a snapshot. */
     SNAPSHOT
 }

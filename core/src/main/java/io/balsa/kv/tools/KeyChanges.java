@@ -42,7 +42,9 @@ final class KeyChanges {
             return printed == 0 ? "no entry of the log has changed this key" : null;
         }
         return "changes up to index " + baseIndex + " are only in a snapshot, which does not record who made them"
-                + (audit.indexInSnapshot() < 0 ? "" : ": last change of this key=" + audit.indexInSnapshot())
+                + (audit.indexInSnapshot() < 0
+                        ? ""
+                        : "; in that snapshot, index of the last change of this key=" + audit.indexInSnapshot())
                 + "; to keep a longer log, increase " + setting;
     }
 
