@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
                     + " B spends a larger share of its time in this method than A. Blue: a smaller share."
                     + " Each share is relative to the total of its own profile."
                     + " Each branch is built once, and their JVMs take turns. These runs are never used for verdicts.",
-            "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, a branch does"
-                    + " not build, a benchmark failed, or there were no samples; 64 usage error."
+            "Exit codes: 0 the graph was drawn; 3 no profiler exists for this system, the kernel forbids profiling,"
+                    + " a branch does not build, a benchmark failed, or there were no samples; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

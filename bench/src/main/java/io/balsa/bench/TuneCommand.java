@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Searches for better node settings and JVM flags, on clusters of three processes. First it"
                     + " measures the effect of each change. Then it compares combinations of the best changes."
-                    + " Finally, the winner is compared with the profile on new clusters.",
+                    + " Finally, it compares the winner with the original profile on new clusters.",
             "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log;"
                     + " whether a leader waits for its own sync; how long an idle thread polls for work;"
                     + " the limits for the work per duty cycle, for the size of a message, and for unacknowledged"
@@ -94,13 +94,13 @@ final class TuneCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of the random order of trials. Default: a new one for each search; it is printed.")
+            description = "Seed of the random order of trials. Default: a new seed, which the search prints.")
     private @Nullable Long seed;
 
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "Create the directory of this search here. Default: results/tunings.")
+            description = "Parent directory for the results of this search. Default: results/tunings.")
     private @Nullable Path output;
 
     @Option(

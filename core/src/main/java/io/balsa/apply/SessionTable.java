@@ -94,7 +94,7 @@ public final class SessionTable {
     }
 
     /**
-     * Opens a session and applies the limits in its entry. Evicts the least recently used sessions that exceed these limits.
+     * Opens a session, and sets the limits that its log entry contains. Evicts the least recently used sessions that exceed these limits.
      *
      * @param sessionId index of the entry
      * @param window maximum number of commands whose replies the client has not acknowledged; clamped to the range from
@@ -115,8 +115,8 @@ public final class SessionTable {
     /**
      * Sets the maximum length of responses to later commands.
      *
-     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. For a negative value, its absolute value
-     *     replaces an existing limit, but never sets the first limit. 0 changes nothing
+     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. If {@code bytes} is negative, its absolute value
+     *     becomes the limit, but only if a limit is already set. 0 changes nothing
      */
     void limitResponses(final int bytes) {
         if (bytes > 0) {
@@ -150,7 +150,7 @@ public final class SessionTable {
      * Decides whether a committed command is applied. Marks its session as the most recently used one and deletes the replies that the
      * command acknowledges.
      *
-     * @param sequence number of the command in its session, from 1
+     * @param sequence number of the command in its session; the first command has number 1
      * @param ackedSequence the client has received the replies of all commands up to this sequence number
      */
     public Admission admit(final long sessionId, final long sequence, final long ackedSequence) {
@@ -182,7 +182,7 @@ public final class SessionTable {
         final Session session = current;
         if (session == null || session.reply(currentSequence) != ReplyStore.NONE) {
             throw new IllegalStateException(
-                    "a command was completed that must not be applied: last admitted sequence=" + currentSequence);
+                    "the command was not admitted, or already has a reply: last admitted sequence=" + currentSequence);
         }
         session.keep(currentSequence, replies.store(status.code(), buffer, offset, length));
         evictOldestBeyondLimits();

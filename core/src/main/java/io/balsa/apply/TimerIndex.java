@@ -3,7 +3,7 @@ package io.balsa.apply;
 import java.util.Arrays;
 
 /**
- * A hash table that maps the id of a timer to its place (its position in {@link TimerBuckets}). Places whose ids have the same hash are
+ * A hash table that maps the id of a timer to its place (its position in {@link TimerBuckets}). Timers whose ids have the same hash are
  * linked in a chain.
  *
  * <p>With a million timers, cache misses are the main cost of a timer. So this table differs from Agrona's maps in
@@ -16,7 +16,7 @@ import java.util.Arrays;
 final class TimerIndex {
     private static final int NONE = TimerBuckets.NONE;
     private static final int INITIAL_BITS = 6;
-    /** Multiplier of the hash function: about 0.38 times 2^64. The factor 0.38 is the smaller part of the golden section. */
+    /** Multiplier of the hash function: about 0.38 times 2^64. The factor 0.38 is 1 - 1/phi, where phi is the golden ratio. */
     private static final long GOLDEN_SECTION = 0x61C8864680B583EBL;
 
     private final TimerBuckets buckets;

@@ -14,8 +14,8 @@ import io.balsa.statemachine.Timers;
  * </pre>
  *
  * <p>A timer is in the lowest level that covers its expiry. As its expiry comes closer, the timer moves to lower levels. This is called
- * cascading. A level also has space for the timers in the next bucket of the level above. So that bucket can cascade in small steps before
- * it is due, and the thread never pauses for long.
+ * cascading. Each level has extra space, which can hold the timers from the next bucket of the level above. That bucket can therefore
+ * cascade in small steps before it is due, and the thread never pauses for long.
  *
  * <p>Threading: one owner.
  */
@@ -209,7 +209,7 @@ final class TimerQueue {
         return first;
     }
 
-    /** Moves some timers of the next bucket of each level to lower levels, so that the bucket is empty when the wheel reaches it. */
+    /** On each level, moves some timers from the next bucket to lower levels, so that the bucket is empty when the wheel reaches it. */
     private void cascadeEarly() {
         if (now == cascadedAt) {
             return;

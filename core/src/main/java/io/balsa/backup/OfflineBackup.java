@@ -40,7 +40,7 @@ public final class OfflineBackup {
                 nodes.stream().filter(node -> !node.isWitness()).toList();
         if (full.isEmpty()) {
             throw new IllegalArgumentException("nothing to back up: a witness stores no data: directory="
-                    + nodes.get(0).directory() + "; also name the directory of a full node");
+                    + nodes.get(0).directory() + "; add the directory of a node that is not a witness");
         }
         best = full.get(0);
         log = new RemainingLog(
@@ -131,8 +131,8 @@ public final class OfflineBackup {
     /**
      * Restores a state in memory.
      *
-     * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
-     *     others
+     * @param stateMachines creates empty state machines. This method may create several. The returned state keeps one and closes it later;
+     *     this method closes the others
      * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
      * @param lastMs time limit in milliseconds since 1970, or {@link Long#MAX_VALUE} for no limit. Entries that the leader received after
      *     this time are not applied
@@ -183,8 +183,8 @@ public final class OfflineBackup {
                             + " give a later time, or an index");
         }
         if (replay.appliedIndex() == 0) {
-            throw new IllegalArgumentException("nothing to back up: the log is empty, or lacks the snapshot before"
-                    + " it: directory=" + best.directory());
+            throw new IllegalArgumentException("nothing to back up: the log is empty, or the snapshot that precedes"
+                    + " the log is missing: directory=" + best.directory());
         }
     }
 }

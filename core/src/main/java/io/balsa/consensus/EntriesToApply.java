@@ -7,8 +7,8 @@ package io.balsa.consensus;
  * entries before they are durable, but never a membership change. If the change were applied before it is durable, a power failure could
  * undo it on this node. The node would then ask the old members for votes, and those members may no longer exist.
  *
- * <p>No entries are passed before the current term is durable. After a crash, the node would otherwise have some of these entries but an
- * older term. It could then accept a leader of that older term, whose log has other entries at the same indexes.
+ * <p>No entries are passed before the current term is durable. Otherwise, after a crash, the node could have some of these entries while
+ * its stored term is older. It could then accept a leader of that older term, whose log has other entries at the same indexes.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

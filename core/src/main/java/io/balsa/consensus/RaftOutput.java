@@ -23,12 +23,12 @@ public interface RaftOutput {
 
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The node's disk was restored
-     * to an older state, emptied, or partly lost. The node stays out of elections until it has the committed ones among these entries
+     * to an older state, emptied, or partly lost. The node does not take part in elections until it has received the lost committed entries
      * again. It may have lost even more entries, so it also waits for a committed entry of the current leader's term. With that entry, the
      * node again has all entries that were committed earlier (paper, 5.4.3).
      *
-     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. If an index is still stored at the next
-     * start, the caller must pass it to {@link RecoveredState#votingFrom}.
+     * <p>The caller must store the index durably, and keep it until {@link RaftStatus#mayVote} returns true. If an index is still stored at
+     * the next start, the caller must pass it to {@link RecoveredState#votingFrom}.
      *
      * <p>The node may have lost a newer term, too. So it does not answer a leader until all other voters have confirmed that leader. The
      * node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
@@ -143,7 +143,7 @@ public interface RaftOutput {
     boolean sendTimeoutNow(int peerId, long term);
 
     /**
-     * Offers the newest snapshot to a peer that needs older entries than the log contains, or that has asked for a snapshot. The peer
+     * Offers the newest snapshot to a peer. The peer needs entries that are no longer in the log, or it has asked for a snapshot. The peer
      * passes the offer to {@link Raft#onSnapshotOffer}. Report the end of the transfer with {@link Raft#onSnapshotReport}. A witness
      * receives only the snapshot's index, term and membership.
      *
@@ -176,7 +176,7 @@ public interface RaftOutput {
     }
 
     /**
-     * Offers the committed entries up to this index to be applied. The index never decreases.
+     * Offers the committed entries up to this index, so that the receiver can apply them. The index never decreases.
      *
      * @return index of the last accepted entry, at most {@code commitIndex}. The next drain offers the rest again, so the receiver decides
      *     how many entries it accepts per call
@@ -199,7 +199,7 @@ public interface RaftOutput {
     /**
      * Reports the end of a leadership transfer (dissertation, 3.10).
      *
-     * @param succeeded false if it timed out, was replaced by another one, or another node became leader
+     * @param succeeded false if the transfer timed out, a newer transfer replaced it, or a node other than the target became leader
      */
     default void onTransferEnded(int targetId, boolean succeeded) {
         // Optional: only the caller of transferLeadership needs this.

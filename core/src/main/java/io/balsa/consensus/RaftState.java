@@ -73,7 +73,7 @@ final class RaftState {
      * still accepts must have the entries up to this index (paper, 5.4.3).
      *
      * <p>The commit index may be higher. A snapshot does not say in which term its entries were committed, and it may come from a member
-     * in a later term. Vote messages and leaders pass such a commit index on to other nodes.
+     * in a later term. A commit index from a snapshot can also reach this node indirectly, in a vote message or from a leader.
      */
     long bindingCommitIndex() {
         return bindingCommitIndex;
@@ -177,8 +177,8 @@ final class RaftState {
     }
 
     /**
-     * Like {@link #commitTo}, for an index that the leader of the current term has committed. If the entry has the current term, the
-     * quorum of this leader has committed it.
+     * Like {@link #commitTo}, for an index that the leader of the current term has committed. If the entry has the current term, it was
+     * committed in this term, so {@code bindingCommitIndex} advances too.
      */
     void onLeaderCommitted(final long index) {
         commitTo(index);
@@ -204,7 +204,7 @@ final class RaftState {
      */
     void onMembershipEntry(final long index) {
         if (!terms.contains(index)) {
-            throw new InvariantViolation("a membership entry was reported that is not in the log: index=" + index
+            throw new InvariantViolation("the reported membership entry is not in the log: index=" + index
                     + ", baseIndex=" + terms.baseIndex() + ", lastIndex=" + terms.lastIndex());
         }
         commitTo(memberships.newest());

@@ -54,7 +54,7 @@ final class UnappliedMemberships {
     /** Removes the oldest change after it was applied. */
     void onApplied(final long index) {
         if (count == 0 || indexes[0] != index) {
-            throw new InvariantViolation("membership entries must be reported first and applied in order: index="
+            throw new InvariantViolation("the applied membership entry is not the oldest unapplied one: index="
                     + index + ", expected=" + (count == 0 ? "none" : Long.toString(indexes[0])));
         }
         dropUpTo(index);

@@ -49,8 +49,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     static final long NO_SESSION = 0;
 
     /**
-     * Maximum memory for the answers that a client has not read yet. A client always gets one send buffer, even if that buffer is larger.
-     * The limit is high because the answers to a thousand requests can be ready at once.
+     * Maximum memory for the answers that a client has not read yet. A client always gets one send buffer, even if that buffer exceeds this
+     * limit. The limit is high because the answers to a thousand requests can be ready at once.
      */
     private static final int MOST_UNREAD_BYTES = 16 << 20;
 
@@ -327,7 +327,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return sessionId;
     }
 
-    /** Returns the user name in the client's certificate. Empty before the handshake, or if there is none. */
+    /** Returns the user name in the client's certificate. Empty before the handshake, or if the client has no user name. */
     String user() {
         return user;
     }
@@ -379,7 +379,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
 
     /**
      * Returns the start of the current timeout. While the connection is ending, the timeout restarts whenever the client reads some bytes.
-     * Long answers may need much time on the network. If the node closed the connection too early, the client would request these answers
+     * Long answers may take a long time to transmit. If the node closed the connection too early, the client would request these answers
      * again and again.
      */
     long waitingSinceNs(final long nowNs) {

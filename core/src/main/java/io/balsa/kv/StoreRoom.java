@@ -79,7 +79,7 @@ final class StoreRoom {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
     }
 
-    /** Returns whether the store has rejected a command, and is still short of memory. */
+    /** Returns whether the store has rejected a command and still has too little memory. */
     boolean isFull() {
         return isFull;
     }

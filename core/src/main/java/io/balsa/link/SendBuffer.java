@@ -52,8 +52,8 @@ public final class SendBuffer extends SocketBuffer {
     }
 
     /**
-     * Adds the frame that was written at the offset from {@link #claim}. Writes its length and checksum. {@code length} may be less than
-     * the claimed length.
+     * Adds the frame that the caller wrote at the offset that {@link #claim} returned. Writes its length and checksum. {@code length} may
+     * be less than the claimed length.
      */
     public void commit(final int length) {
         if (hasChecksums) {

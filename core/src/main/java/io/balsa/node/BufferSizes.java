@@ -68,7 +68,7 @@ final class BufferSizes {
         if (Long.bitCount(bytes) != 1 || bytes < leastBytes) {
             throw new IllegalArgumentException(ring.key() + " must be a power of two and at least " + RECORDS_IN_A_RING
                     + " times " + record.key() + ": " + ring.key() + "=" + bytes + ", " + record.key() + "="
-                    + get(record) + "; without " + ring.key() + ", the node chooses a suitable size");
+                    + get(record) + "; if you omit " + ring.key() + ", the node chooses a suitable size");
         }
     }
 
@@ -98,8 +98,8 @@ final class BufferSizes {
     }
 
     /**
-     * Sets the sizes of the buffers for peers, so that they need not grow while the node runs. A size that is set is never too small: both
-     * buffers grow for a longer message, which can also come from a member with higher limits.
+     * Sets the sizes of the buffers for peers, so that they need not grow while the node runs. A configured size is never rejected as too
+     * small, because both buffers grow when a message does not fit. For example, a member with higher limits can send a longer message.
      */
     private void peers() {
         final long messageBytes = PartSettings.maxMessageLength(

@@ -43,7 +43,7 @@ public final class NodeRestore {
      * @param memberIds ids of all nodes of the new cluster; all are voters
      * @param progress is called after each chunk was read, with the length of that chunk in bytes
      * @return the first snapshot of the node
-     * @throws IllegalArgumentException if the cluster id is 0 or the id in the backup, or if the node is not a member
+     * @throws IllegalArgumentException if the cluster id is 0 or equals the id in the backup, or if the node is not a member
      * @throws StorageException if the backup is damaged, or if the directory is not empty or cannot be written
      */
     public static SnapshotFile restore(
@@ -92,7 +92,7 @@ public final class NodeRestore {
         if (clusterId == 0 || clusterId == oldClusterId) {
             throw new IllegalArgumentException("a restored cluster needs an id of its own: clusterId=" + clusterId
                     + ", in the backup=" + oldClusterId
-                    + "; choose another id except 0, so that old and new nodes reject each other");
+                    + "; choose a different, nonzero id, so that old and new nodes reject each other");
         }
     }
 

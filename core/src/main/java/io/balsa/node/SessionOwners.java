@@ -94,9 +94,9 @@ final class SessionOwners implements SessionGuard {
 
     /**
      * Returns whether to reject a session id that is above the last log index. A session id is the index of the entry that opened the
-     * session. The client may have guessed the id, in order to use a session that another user will soon open. But a newer leader may also
-     * have opened the session for this client, and a rejection would end that valid session. So this node waits before it rejects the id.
-     * If there is a newer leader, this node steps down during the wait.
+     * session. The client may have guessed the id, in order to use a session that another user will soon open. But it is also possible that
+     * a newer leader has opened the session for this client, and a rejection would end that valid session. So this node waits before it
+     * rejects the id. If there is a newer leader, this node steps down during the wait.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

@@ -3,8 +3,8 @@ package io.balsa.snapshot;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the number of bytes sent per second. The available bytes increase with time, but never exceed the number of bytes allowed per
- * tick. So there is no burst after a pause.
+ * Limits the number of bytes sent per second. The budget of available bytes grows with time, but never exceeds the amount for one tick. So
+ * there is no burst after a pause.
  *
  * <p>A part of a snapshot may be sent if at least one byte is available. If the part is longer than the available bytes, the excess is
  * subtracted from the bytes of later ticks. So the average rate is exact for all part lengths.

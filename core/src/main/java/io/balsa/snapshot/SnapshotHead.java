@@ -23,14 +23,14 @@ import org.agrona.DirectBuffer;
  * The first record of a snapshot file. It describes the snapshot and the part of the log that the snapshot replaces.
  *
  * @param writer node that created the snapshot; other nodes can have copies
- * @param sequence number of the snapshot, from 1, in the order in which the node created its snapshots
- * @param index index of the last log entry that the snapshot includes, from 1
- * @param term term of that entry, from 1
+ * @param sequence position among the snapshots that the writer has created; its first snapshot has number 1
+ * @param index index of the last log entry that the snapshot includes; at least 1
+ * @param term term of that entry; at least 1
  * @param membership membership at that entry
- * @param chunkLength length of all chunks in bytes; only the last chunk can be shorter
+ * @param chunkLength length of each chunk in bytes; only the last chunk can be shorter
  * @param maxResponseBytes limit for the size of a response at that entry, in bytes; 0 if the log sets no limit
  * @param commandVersion command version at that entry
- * @param hasState false for the snapshot of a witness, in which only this head is meaningful
+ * @param hasState false for the snapshot of a witness, which contains no state
  */
 public record SnapshotHead(
         StorageIdentity writer,
@@ -48,8 +48,8 @@ public record SnapshotHead(
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**
-     * Bit in the format version for {@link Membership#needsTwoZones}. Older releases reject a file with this bit, which is intended. They
-     * would silently ignore a new field.
+     * Bit in the format version for {@link Membership#needsTwoZones}. Older releases reject a file with this bit, which is intended. If
+     * this flag were a new field instead, they would silently ignore it.
      */
     private static final int TWO_ZONES = 1 << 15;
 
@@ -158,7 +158,7 @@ public record SnapshotHead(
     static SnapshotHead decode(final StoredRecord record, final Path file) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(SnapshotHeadDecoder.TEMPLATE_ID, header)) {
-            throw Damage.at(file, 0, "the head of a snapshot", "bytes that fail its checksum");
+            throw Damage.at(file, 0, "the head of a snapshot", "bytes with a wrong checksum");
         }
         final SnapshotHeadDecoder decoder =
                 new SnapshotHeadDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);

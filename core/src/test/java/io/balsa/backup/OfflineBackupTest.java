@@ -170,7 +170,7 @@ class OfflineBackupTest {
         }
         append(node, 10, 1);
 
-        assertThatThrownBy(() -> backUp(ALL)).hasMessageContaining("lacks the snapshot before it");
+        assertThatThrownBy(() -> backUp(ALL)).hasMessageContaining("the snapshot that precedes the log is missing");
         assertThat(open(node).highestIndex()).isEqualTo(15);
     }
 

@@ -54,7 +54,7 @@ public record ElectionTimes(
     /**
      * Returns the share of trials that ended within the given time.
      *
-     * @return the share, 0 to 1, with an accuracy of at least 0.01
+     * @return the share, 0 to 1, with an error of at most 0.01
      */
     public double shareWithin(final double ms) {
         double share = 0;

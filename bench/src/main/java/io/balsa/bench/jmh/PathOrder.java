@@ -15,7 +15,7 @@ public final class PathOrder {
 
     private static final Pattern STEADY_NAME = Pattern.compile(STEADY);
 
-    /** The classes in display order. The list also contains single methods that are not shown together with the rest of their class. */
+    /** The classes in display order. A method has its own entry if it is shown separately from its class. */
     private static final List<String> PLACES = List.of(
             "RingBenchmark",
             "ProposeCommitBenchmark",

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends commands so that a fixed number is always outstanding.
  *
- * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. Nothing is allocated while it runs.
+ * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. The running loop allocates nothing.
  */
 public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private static final long MAX_WAIT_NS = 10_000_000;

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a run so far.
+ * The results that a run has collected so far.
  *
  * @param startedAt start time in UTC, in ISO 8601 format
  * @param missing requested systems that could not be built

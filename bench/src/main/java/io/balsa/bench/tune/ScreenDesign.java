@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 
 /**
  * Decides which changes of settings are combined in each trial of the screening (Plackett and Burman 1946, "The design of optimum
- * multifactorial experiments"). A block has twelve trials, and each factor is changed in six of them. Each of the other factors is changed
- * in three of these six trials, and in three of the other six. The effect of a factor is the mean of the six trials with the change, minus
- * the mean of the six without it. In this difference, the effects of all other factors cancel out.
+ * multifactorial experiments"). A block has twelve trials, and each factor is changed in six of them. Take any two factors, A and B. B is
+ * changed in three of the six trials that change A, and in three of the six that do not. The effect of a factor is the mean of the six
+ * trials with the change, minus the mean of the six without it. In this difference, the effects of all other factors cancel out.
  *
  * <p>The joint effects of pairs of factors do not cancel out. One third of each joint effect is added to the effect of every other factor.
  * Each block assigns the factors to random columns of the design, so that this error differs from block to block.
@@ -37,7 +37,7 @@ final class ScreenDesign {
      * Creates a random block. If a factor has several values to try, consecutive blocks use them in turn.
      *
      * @param factors the factors, at most {@link #COLUMNS}
-     * @param block number of the block, from 0
+     * @param block zero-based number of the block
      * @return the trials, in the order in which to run them
      */
     static List<Candidate> block(final List<Factor> factors, final int block, final Random random) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The directory of one comparison. The documentation of this package lists its files. */
+/** The directory of one comparison. The package documentation lists the files in this directory. */
 public final class ComparisonDirectory {
     private static final String RECORD = "comparison.json";
     private static final String BUILDS = "builds.txt";
@@ -62,8 +62,8 @@ public final class ComparisonDirectory {
     }
 
     /**
-     * Returns the latest comparison of two builds with the same settings. Comparisons of a build with itself only test the machine, and are
-     * ignored.
+     * Returns the latest comparison that used the given builds and settings. Comparisons of a build with itself only test the machine, and
+     * are ignored.
      *
      * @param comparisons parent directory of all comparisons
      * @param builds digests of the builds, as {@link #writeBuilds} saved them

@@ -1,4 +1,4 @@
-/** Shows the scores in two JSON files of JMH side by side. */
+/** Reads two JSON result files of JMH, and shows their scores side by side. */
 @NullMarked
 package io.balsa.compare.scores;
 

@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *              ^ oldest page       ^ first kept page                         ^ end
  * </pre>
  *
- * <p>The <em>place</em> of a change is the number of its page and its offset in that page. Later changes have higher places, and no place
- * is used twice. Each change refers to the previous change of its key, see {@link ChangeLayout}.
+ * <p>The <em>place</em> of a change consists of a page number and an offset in that page. Later changes have higher places, and no place is
+ * used twice. Each change refers to the previous change of its key, see {@link ChangeLayout}.
  *
  * <p>Old changes are discarded (<em>forgotten</em>) in whole pages. Forgetting only moves the start of the history. The memory of forgotten
  * changes is released later in small steps. The pages have the same contents on all replicas, so the replicas forget the same changes.
@@ -71,7 +71,7 @@ final class ChangeLog {
      * @param flags flags of {@link ChangeLayout}
      * @param previous place of the key's previous change, or {@link #NONE}
      * @param entryLength length of the {@link LeafEntry} that directly follows the key in the buffer; 0 if the key did not exist
-     * @param ownedBytes length of the large value whose chain the change now owns; 0 if there is none
+     * @param ownedBytes length of the large value that the change now owns (its {@code ValueChain}); 0 if there is none
      * @return the place of the change
      */
     long append(

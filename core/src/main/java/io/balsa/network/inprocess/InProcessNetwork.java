@@ -24,7 +24,7 @@ public final class InProcessNetwork {
     private final Int2ObjectHashMap<Int2ObjectHashMap<Wire>> wires = new Int2ObjectHashMap<>();
 
     /**
-     * Creates a wire (a pair of ring buffers) between each two nodes. A wire is connected when both of its nodes have joined.
+     * Creates a wire (a pair of ring buffers) for each pair of nodes. A wire is connected when both of its nodes have joined.
      *
      * @param maxMessageLength length of the longest message in bytes; see {@link io.balsa.network.PeerPublisher#maxMessageLength}
      * @param nodeIds ids of all nodes, without duplicates

@@ -46,7 +46,7 @@ final class MessageRoom {
         return wasFull.getAndSet(false);
     }
 
-    /** Returns whether memory is so short that calls without progress must be ended. */
+    /** Returns whether so little memory is left that calls which make no progress must be ended. */
     boolean isScarce() {
         return usedBytes.get() > limitBytes / 2;
     }

@@ -81,7 +81,7 @@ public final class TuningPage {
         final StringBuilder html = new StringBuilder("<section class=\"banner ")
                 .append(tuning.promoted() ? "IMPROVED" : "EQUIVALENT")
                 .append("\">\n<p class=\"standing\">")
-                .append(tuning.promoted() ? "▼ BETTER" : "■ STANDS")
+                .append(tuning.promoted() ? "▼ BETTER" : "■ UNCHANGED")
                 .append("</p>\n<div><p><b>")
                 .append(escape(TuningConsole.standing(tuning)))
                 .append("</b></p>\n<ul>");

@@ -122,7 +122,7 @@ class TuningPageTest {
         final String html = Files.readString(TuningPage.write(stands));
 
         assertThat(html)
-                .contains("■ STANDS", "There was no winner to confirm.", "no winner")
+                .contains("■ UNCHANGED", "There was no winner to confirm.", "no winner")
                 .doesNotContain("≠ ");
         assertThat(TuningConsole.render(stands.read()))
                 .contains("profile default remains the best", "Race, against default");
