@@ -71,7 +71,7 @@ final class ReplyStore {
         return usedBlocks * BLOCK_LENGTH;
     }
 
-    /** Returns the length of all allocated memory in bytes. */
+    /** Returns the size of all allocated memory in bytes. */
     long reservedBytes() {
         return (long) chunks.length * CHUNK_LENGTH;
     }

@@ -4,9 +4,9 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits the work of the apply thread in one duty cycle: both the number of items and the time spent. An item is an
- * entry, a query or an answer with events. The node handles messages from other members only between two cycles.
- * Without the time limit, a leader that applies slow commands would lose its leadership again and again.
+ * Limits the work of the apply thread in one duty cycle: both the number of items and the time spent. An item is an entry, a query, or an
+ * answer that carries events to a client. The node handles messages from other members only between two cycles. Without the time limit, a
+ * leader that applies slow commands would lose its leadership again and again.
  *
  * <p>Threading: the apply thread.
  */

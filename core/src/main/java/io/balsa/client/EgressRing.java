@@ -109,7 +109,7 @@ public final class EgressRing {
     }
 
     /**
-     * Adds the message that a session is open.
+     * Adds a message that says that a session is open.
      *
      * @param gatewayId the gateway that received the request, as recorded in the log entry; other gateways ignore the message
      * @param window maximum number of commands that the session may have unanswered
@@ -136,8 +136,8 @@ public final class EgressRing {
     }
 
     /**
-     * Adds an answer that has no method of its own, for example to a query or to a request to close a session. Also used to reject a
-     * request to open a session.
+     * Adds a general answer. Examples are the result of a query, the answer to a request to close a session, and the rejection of a request
+     * to open a session.
      *
      * @param status code of a {@link ResponseStatus}
      * @param buffer holds the response; empty for a rejection

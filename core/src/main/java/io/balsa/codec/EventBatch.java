@@ -45,7 +45,7 @@ public final class EventBatch {
         return buffer.getLong(offset, ORDER);
     }
 
-    /** Writes number and length of an event. Returns the offset at which the caller writes the event's bytes. */
+    /** Writes the number and the length of an event. Returns the offset at which the caller writes the event's bytes. */
     public static int putHead(final MutableDirectBuffer answer, final int offset, final long number, final int length) {
         answer.putLong(offset, number, ORDER);
         answer.putInt(offset + LENGTH_OFFSET, length, ORDER);

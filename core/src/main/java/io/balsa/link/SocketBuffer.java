@@ -33,7 +33,7 @@ public abstract class SocketBuffer {
 
     private ByteBuffer bytes = NO_MEMORY;
 
-    /** Returns direct memory, or heap memory if there is no direct memory left. */
+    /** Allocates a direct buffer. If no direct memory is left, allocates a heap buffer. */
     public static ByteBuffer allocate(final int capacityBytes) {
         try {
             return ByteBuffer.allocateDirect(capacityBytes);

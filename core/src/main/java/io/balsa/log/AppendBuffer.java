@@ -37,9 +37,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The monitor is held during a write. The first write of a segment includes two syncs: of the previous segment, and of the new header.
- * The sync thread may wait for the monitor. The appender waits for it if the memory is full. The monitor is not held while the active
- * segment's entries are synced.
+ * <p>The monitor is held during a write. The first write to a segment also syncs the previous segment and the new header. The sync thread
+ * may wait for the monitor. The appender waits for it if the memory is full. The monitor is not held while the active segment's entries are
+ * synced.
  */
 final class AppendBuffer {
     /**
@@ -103,8 +103,8 @@ final class AppendBuffer {
     }
 
     /**
-     * Replaces the memory with a larger buffer; no frames may be waiting. The old memory is not freed here, because a range read from it
-     * may still be in use.
+     * Replaces the memory with a larger buffer; no frames may be waiting. The old memory is not freed here, because a reader may still use
+     * a range of it.
      */
     private void allocate(final int length) {
         final ByteBuffer allocated = ByteBuffer.allocateDirect(length);
@@ -114,7 +114,7 @@ final class AppendBuffer {
         capacity = length;
     }
 
-    /** Appends the frame that was written at the offset from {@link #claim}. */
+    /** Appends the frame that the caller has written at the offset that {@link #claim} returned. */
     void publish(final int alignedLength) {
         END.setRelease(this, end + alignedLength);
     }

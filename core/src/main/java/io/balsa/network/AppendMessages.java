@@ -28,7 +28,7 @@ final class AppendMessages {
 
     /** Null unless this node is a witness. */
     private @Nullable WitnessEntries witnessEntries;
-    /** Null if this node does not check for terms with two leaders. */
+    /** Detects that a term had two leaders. Null if this node does not check this. */
     private @Nullable TermStamps stamps;
 
     AppendMessages(final Raft raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {

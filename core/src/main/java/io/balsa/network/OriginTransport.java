@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * different origin if the cluster was started twice with empty directories. Such a peer gets only the origin and no other message. To the
  * consensus core, that peer seems to be disconnected.
  *
- * <p>Threading: like the {@link Transport} that it wraps.
+ * <p>Threading: the same rules as for the wrapped {@link Transport}.
  */
 final class OriginTransport implements Transport {
     private final Transport transport;

@@ -14,7 +14,8 @@ public interface SnapshotMessageHandler {
     /**
      * Called when the leader of a term offers a snapshot.
      *
-     * @param leastIndex the follower may use any other snapshot that includes this index; from 1 to the index of the offered snapshot
+     * @param leastIndex the follower may use any other snapshot that includes this index. The value is at least 1, and at most the index of
+     *     the offered snapshot
      */
     void onSnapshotOffer(int from, long term, SnapshotId id, long leastIndex);
 
@@ -29,7 +30,7 @@ public interface SnapshotMessageHandler {
     /**
      * Called when a node requests parts of a snapshot.
      *
-     * @param fromPart number of the first part, from 0
+     * @param fromPart zero-based number of the first part to send
      * @param partCount maximum number of parts to send, at least 1
      */
     void onSnapshotPull(int from, SnapshotId id, int fromPart, int partCount);

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates the {@link AddressBook} among the members, and decides which nodes this node stays connected to. These nodes are its peers.
  *
- * <p>Peers are the nodes in the current membership, those in the settings, and guests. A node becomes a <em>guest</em> in three ways: it
- * introduces itself, another node lists it as a member, or it is removed from the membership. For example, a guest may be waiting to be
- * added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A node becomes a <em>guest</em> in any of three
+ * ways: it introduces itself, another node lists it as a member, or it is removed from the membership. For example, a guest may be waiting
+ * to be added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
  * {@value #GUEST_MS} ms.
  *
  * <p>This node sends all announcements to a peer when the peer connects, and again whenever the announcements or the membership change.
@@ -122,8 +122,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     /**
-     * Returns whether the protocol version of a node is known to be too old to announce addresses. The version is known only for this node
-     * and for connected nodes.
+     * Returns whether a node cannot announce addresses because its protocol version is too old. The result is false if the version is
+     * unknown. The version is known only for this node and for connected nodes.
      */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()

@@ -59,7 +59,7 @@ final class NodeEvents {
                 "node {0} removed an unfinished write from its log{1}: file={2}, offset={3},"
                         + " bytes={4}, last entry={5}, known to be durable up to={6}",
                 nodeId,
-                cut.heldEntries() ? ", with complete entries after a gap" : "",
+                cut.heldEntries() ? " (the removed part contained complete entries)" : "",
                 cut.file(),
                 cut.offset(),
                 cut.length(),
@@ -86,7 +86,8 @@ final class NodeEvents {
                                 + " the network"
                                 + (membership.witnessMask() == 0
                                         ? ""
-                                        : ". With a witness, the last leader may be needed, too: it may have the only copy of the newest entries"));
+                                        : ". This cluster has a witness, so you may also have to start the last leader:"
+                                                + " it may have the only copy of the newest entries"));
     }
 
     static void transferEnded(final int nodeId, final int targetId, final boolean succeeded) {
@@ -101,7 +102,7 @@ final class NodeEvents {
     static void snapshotSetAside(final int nodeId, final StorageException damage) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} continues without a damaged snapshot and has renamed it to .damaged: {1}",
+                "node {0} found a damaged snapshot, renamed the file to *.damaged, and continues without it: {1}",
                 nodeId,
                 damage.finding());
     }
@@ -166,8 +167,8 @@ final class NodeEvents {
     static void memoryDamaged(final int nodeId, final Path file) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} has lost its record of how much of the log another"
-                        + " member had, and will ask that member again:" + " damaged file={1}",
+                "node {0} cannot read the log index that another member had reported, and will ask that member again:"
+                        + " damaged file={1}",
                 nodeId,
                 file);
     }
@@ -224,7 +225,7 @@ final class NodeEvents {
                 System.Logger.Level.WARNING,
                 "node {0} continues, but its archive is behind: archive.dir={1}, seconds={2};"
                         + " this is normal while the node catches up."
-                        + " Otherwise check whether the disk of the archive is slow or hangs",
+                        + " If the node is not catching up, check whether the disk of the archive is slow or hangs",
                 nodeId,
                 directory,
                 seconds);
@@ -237,7 +238,7 @@ final class NodeEvents {
     static void archiveGap(final int nodeId, final long firstIndex, final long lastIndex) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} no longer had the entries that its archive lacks,"
+                "node {0} cannot archive entries that are not in its log,"
                         + " so the archive continues with a snapshot: gap={1}..{2};"
                         + " to restore a state from within this gap, use the archive of another node",
                 nodeId,
@@ -275,9 +276,10 @@ final class NodeEvents {
                 self.address(),
                 other,
                 isAnswered
-                        ? "the node announces its own address. Make sure that no process"
+                        ? "the node now announces its own address again. Make sure that no process"
                                 + " with this node id runs at the other address"
-                        : "if another machine has replaced this one, stop this node. Otherwise set advertise");
+                        : "if another machine has replaced this one, stop this node."
+                                + " Otherwise put the address of this node in the setting advertise");
     }
 
     static void addressesNotRead(final int nodeId, final Path file, final IOException e) {

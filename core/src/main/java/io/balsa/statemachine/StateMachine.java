@@ -44,7 +44,7 @@ public interface StateMachine extends AutoCloseable {
      *
      * <p>During a rolling upgrade, old and new builds apply the same log. So a new build must behave exactly like the previous build until
      * {@link CommittedCommand#version} returns the new version. Until then, it must also answer new kinds of commands as the previous build
-     * does. These commands can be in the log, because an old leader accepts them.
+     * does. Such commands can already be in the log, because a leader with the old build accepts them.
      *
      * <p>The leader activates a version as soon as all members can apply it. A node with an older state machine then stops and reports the
      * reason.
@@ -68,8 +68,8 @@ public interface StateMachine extends AutoCloseable {
      * Applies a committed command and writes its response. Called once for each command, in log order.
      *
      * <p>For invalid input, write a response, or throw a {@link CommandRejectedException} before any change. After any other exception, the
-     * client gets an error. The command then counts as applied, and the changes that it has made remain. An exception must occur on all nodes in
-     * the same way, otherwise the replicas differ.
+     * client gets an error. The command then counts as applied, and the changes that it has made remain. If a command throws an exception
+     * on one node, it must do so in the same way on all nodes. Otherwise the replicas differ.
      *
      * <p>Some problems affect only this node, such as a failed disk of the state machine. In that case, throw an {@link ApplyException}, which
      * stops the node. An {@link Error}, such as a lack of memory, also stops the node. So does any exception whose cause is an {@code Error} or
@@ -87,8 +87,8 @@ public interface StateMachine extends AutoCloseable {
      * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
      * database, the state machine must discard the data that was flushed before the restart.
      *
-     * @param appliedIndex index of the last applied entry. The state may also include a part of the next entry: this batch may have handled
-     *     some of the timers that expire with that entry
+     * @param appliedIndex index of the last applied entry. The next entry may be partly applied: if it makes timers expire, this batch may
+     *     already have handled some of those timers
      */
     default void onBatchEnd(final long appliedIndex) {}
 
@@ -108,8 +108,8 @@ public interface StateMachine extends AutoCloseable {
 
     /**
      * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client
-     * gets the message and the node continues. The node does not stop, because the client would then repeat the query on the other nodes
-     * and stop them, too.
+     * gets the message and the node continues. If the node stopped instead, the client would repeat the query on the other nodes and stop
+     * them, too.
      */
     void query(DirectBuffer query, int offset, int length, ResponseWriter response);
 
@@ -128,8 +128,8 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Checks whether a client may administer the cluster: change the members or the leader, and copy the whole state
-     * with a snapshot. Implement this method if the state machine has users. By default, every client is allowed.
+     * Checks whether a client may administer the cluster. An administrator may change the members or the leader, and copy the whole state
+     * as a snapshot. Implement this method if the state machine has users. By default, every client is allowed.
      *
      * <p>The node that gets the request calls this method, so the check uses the current state of that node. The method must not change the
      * state.
@@ -182,9 +182,9 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns a view of the current state, which another thread writes while this state machine continues. The default
-     * is null, which means that snapshots are not supported. The method should take no longer than it takes to apply a
-     * few commands. At most one view is open at a time.
+     * Returns a view of the current state. Another thread writes the view to a snapshot while this state machine continues. The default is
+     * null, which means that snapshots are not supported. The method should take no longer than it takes to apply a few commands. At most
+     * one view is open at a time.
      *
      * <p>If this method throws an exception, the node logs it, continues without this snapshot, and tries again later.
      */

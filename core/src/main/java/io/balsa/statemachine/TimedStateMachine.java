@@ -2,7 +2,7 @@ package io.balsa.statemachine;
 
 /**
  * A state machine that uses the clock of the cluster. {@link CommittedCommand#timeMs} returns the time at which the leader accepted a
- * command, and timers call {@link #onTimer}.
+ * command. When a timer expires, the node calls {@link #onTimer}.
  *
  * <p>A state machine must not use the clock of its own machine, because each node applies a command at a different time.
  */
@@ -32,8 +32,8 @@ public interface TimedStateMachine extends StateMachine {
     default void useTimers(final Timers timers) {}
 
     /**
-     * Called when a timer has expired. Like a command, it is called at the same position of the log on all nodes, exactly once. The rules
-     * of {@link #apply} for determinism and exceptions also hold for this method. After an exception, the timer counts as expired.
+     * Called when a timer has expired. Like a command, a timer is handled exactly once, at the same position of the log on all nodes. The
+     * rules of {@link #apply} for determinism and exceptions also hold for this method. After an exception, the timer counts as expired.
      *
      * @param timerId id from {@link Timers#schedule}
      * @param expiryMs time for which the timer was scheduled; {@link Timers#timeMs} can be later

@@ -27,7 +27,7 @@ public interface Codec<T> {
     /** Byte arrays, unchanged. */
     Codec<byte[]> BYTES = new BytesCodec();
 
-    /** Returns the bytes of an object. */
+    /** Encodes an object as bytes. */
     byte[] encode(T value);
 
     /**

@@ -23,7 +23,7 @@ final class SentEvents implements Events {
         return number;
     }
 
-    /** Returns a hash of the value that was last passed to {@link #restart} and of all events that were sent after that call. */
+    /** Returns a hash of all events since the last {@link #restart}. The hash starts from the value that was passed to that method. */
     long hash() {
         return hash;
     }

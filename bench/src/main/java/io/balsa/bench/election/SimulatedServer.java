@@ -26,7 +26,8 @@ final class SimulatedServer implements RaftOutput {
     /**
      * Creates a server.
      *
-     * @param peers all live servers, indexed by id - 1. The caller fills the array. A server whose id is beyond the array has crashed.
+     * @param peers all live servers, indexed by id - 1. The caller fills the array. A server counts as crashed if its id is greater than
+     *     the length of the array.
      */
     SimulatedServer(
             final Raft core,

@@ -46,7 +46,7 @@ public final class FailoverTrial {
     /**
      * Kills the leader once and restarts it.
      *
-     * @param round number of the round, from 1; the names of keys and files contain it
+     * @param round number of the round, starting at 1; the names of keys and files contain it
      * @throws IOException if raw latencies cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
@@ -134,7 +134,7 @@ public final class FailoverTrial {
             return "commands lost or applied twice: lost=" + check.lost() + ", repeated=" + check.repeated();
         }
         if (recoverySeconds == null) {
-            return "no command sent after the kill was acknowledged: seconds="
+            return "the cluster acknowledged no new command after the leader was killed: seconds="
                     + settings.text(BenchSetting.FAILOVER_AFTER_SECONDS);
         }
         return null;

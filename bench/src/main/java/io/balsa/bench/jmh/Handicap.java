@@ -2,8 +2,8 @@ package io.balsa.bench.jmh;
 
 /**
  * Makes benchmarks slower by a known fraction, to test whether a comparison detects the slowdown. With {@code -Dbalsa.bench.handicap=0.1},
- * every tenth operation runs twice but is counted only once. Without this flag, the JIT compiler removes this class's check,
- * so the check costs nothing.
+ * every tenth operation runs twice but is counted only once. Without this flag, this class costs nothing, because the JIT compiler removes
+ * its code.
  *
  * <p>Threading: the one thread of a benchmark.
  */

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures how much revisions and the history add to the cost of a plain put. Compare the scores of different {@code history} values within
- * one run.
+ * Measures the extra cost of a plain put when the store keeps revisions and a history. Compare the scores of different {@code history}
+ * values within one run.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -13,8 +13,8 @@ import one.jfr.event.Event;
 import one.jfr.event.EventCollector;
 
 /**
- * Converts a file that the profiler has recorded into stacks. It uses the profiler's own converter. The file has the format
- * of JDK Flight Recorder.
+ * Reads the stacks from a file that the profiler has recorded. This class uses the profiler's own converter. The file has the format of JDK
+ * Flight Recorder.
  */
 final class Recording {
     private static final Pattern THREAD_NUMBER = Pattern.compile("^\\[(.*?)(?:-\\d+)? tid=\\d+]");

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name name of the load, such as {@code closed-16} or {@code open-10000}; also the tag in the {@code .hlog}
  * @param kind CLOSED or OPEN
- * @param outstanding commands kept outstanding by a closed loop, 0 for an open one
- * @param ratePerSecond intended rate of an open loop, 0 for a closed one
- * @param arrivals how the commands of an open loop are spread over time; null for a closed one
+ * @param outstanding number of commands that a closed loop keeps outstanding; 0 for an open loop
+ * @param ratePerSecond intended rate of an open loop; 0 for a closed loop
+ * @param arrivals how the commands of an open loop are spread over time; null for a closed loop
  * @param arrivalSeed seed of the gaps between POISSON arrivals, else null
  * @param commandBytes size of each command
  * @param warmupSeconds length of the load before the measured part
  * @param measuredSeconds length of the measured part
  * @param startSeconds start of the measured part, counted from the start of the run
- * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit, the time that the hardware
- *     alone needs for a commit
+ * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit. The limit is the time that
+ *     the hardware alone needs for a commit
  * @param failure why there are no numbers, or null
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
@@ -58,8 +58,8 @@ public record LoadRecord(
      * @param service latency from the actual time of sending
      * @param hiccup how late a sleeping thread of the load generator's JVM woke up during the load; null in older runs, which did not
      *     measure it
-     * @param limitMultipleP50 median response time divided by the limit (the hardware's minimum commit time) from the probe nearest in
-     *     time; null if the nodes ran on other machines
+     * @param limitMultipleP50 median response time divided by the hardware's minimum commit time (the limit), as measured by the load's
+     *     probe; null if the nodes ran on other machines
      * @param limitMultipleP99 99th percentile of the response time divided by the same limit, or null
      * @param refusedShare share of the machine's processor time that its hypervisor or a CPU quota withheld during the load, 0 to 1; null
      *     if unknown

@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * A slowdown between two commits. The commit that caused it is not known yet.
  *
- * <p>A commit counts as slow only if it shows more than half of this slowdown. So the bisection ignores smaller slowdowns between the two
- * commits.
+ * <p>A commit counts as slow only if it shows more than half of this slowdown. So the bisection ignores commits that cause only a smaller
+ * slowdown.
  *
  * @param key name of the verdict that showed the slowdown
  * @param size {@code ln(new time / old time)}; 0 if the times are unchanged and the only regression is that threads now sleep
@@ -33,8 +33,8 @@ public record Slowdown(String key, double size) {
     }
 
     /**
-     * Returns whether a commit has this slowdown, according to the verdicts on that commit. REGRESSED means yes. EQUIVALENT and IMPROVED mean
-     * no. INCONCLUSIVE and UNSTABLE mean that the answer is unknown.
+     * Returns whether a commit has this slowdown, according to the verdicts on that commit. The result REGRESSED means yes. EQUIVALENT and
+     * IMPROVED mean no. INCONCLUSIVE and UNSTABLE mean that the answer is unknown.
      */
     public Outcome in(final List<Verdict> verdicts) {
         final Optional<Verdict> same =

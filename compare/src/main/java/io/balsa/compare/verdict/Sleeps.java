@@ -14,7 +14,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * sleeps, so counting the sleeps reveals the change.
  */
 final class Sleeps {
-    /** Minimum number of sleeps per second. Fewer sleeps are ignored, because the benchmark's code may not be their cause. */
+    /** Minimum number of sleeps per second. A lower rate is ignored, because it may have a cause outside the benchmark. */
     private static final double LEAST_PER_SECOND = 2;
 
     /** Confidence of the interval. It can be high, because the number of sleeps has hardly any noise. */
@@ -24,7 +24,7 @@ final class Sleeps {
 
     private Sleeps() {}
 
-    /** Returns the given verdicts, changed to "regressed" for each benchmark that sleeps in the new build but not in the old one. */
+    /** Returns a copy of the verdicts. A verdict becomes "regressed" if its benchmark sleeps in the new build but not in the old one. */
     static List<Verdict> overrule(final List<Verdict> verdicts, final List<ForkPairs> compared) {
         final List<Verdict> judged = new ArrayList<>(verdicts);
         for (final ForkPairs pairs : compared) {
@@ -73,8 +73,8 @@ final class Sleeps {
     private static String reason(final ForkPairs pairs) {
         return String.format(
                 Locale.ROOT,
-                "the benchmark now sleeps %.3g times in 1,000 operations, and did not sleep before:"
-                        + " these operations take longer",
+                "the benchmark did not sleep before, but now sleeps %.3g times per 1,000 operations;"
+                        + " the operations that sleep take longer",
                 1_000 * Median.withDefaults().evaluate(perOperation(pairs.armB())));
     }
 

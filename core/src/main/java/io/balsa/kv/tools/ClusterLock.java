@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Locks a cluster's folder while a command changes or starts its nodes. Without the lock, two commands could each write a different cluster
- * description. One command would then stop the nodes of the other command.
+ * Locks a cluster's folder while a command changes or starts the cluster's nodes. Without the lock, two commands could each write a
+ * different cluster description. One command would then stop the nodes of the other command.
  */
 final class ClusterLock implements AutoCloseable {
     private final DiskLock lock;

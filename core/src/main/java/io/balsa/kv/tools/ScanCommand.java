@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 /** {@code scripts/cluster scan}: prints or counts the records of a range. */
 @Command(
         name = "scan",
-        description = "Print keys and values in key order, separated by a tab. A line break in them is shown as \\n.")
+        description = "Print each key and its value, separated by a tab, in key order."
+                + " A line break in a key or value is shown as \\n.")
 final class ScanCommand implements Callable<Integer> {
     @Mixin
     private final ReaderOption store;
@@ -37,8 +38,8 @@ final class ScanCommand implements Callable<Integer> {
             names = "--sort",
             paramLabel = "ORDER",
             defaultValue = "key",
-            description = "Sort by 'key' (default), 'value', 'created' or 'changed' (both are revisions),"
-                    + " or 'changes' (number of changes).")
+            description = "Sort by 'key' (default), 'value', 'created' (the revision that created the key),"
+                    + " 'changed' (the revision of the last change), or 'changes' (the number of changes).")
     private String order = "key";
 
     @Option(names = "--reverse", description = "Sort in descending order.")
@@ -58,7 +59,8 @@ final class ScanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 0) {
-            throw new IllegalArgumentException("not a limit: --limit=" + limit + "; use 1 or more, or omit the option");
+            throw new IllegalArgumentException(
+                    "the limit is negative: --limit=" + limit + "; use 1 or more, or omit the option");
         }
         final KvRange range = keys.range();
         final KvSort sort = sort();

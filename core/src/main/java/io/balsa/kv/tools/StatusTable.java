@@ -110,7 +110,8 @@ final class StatusTable {
                 : List.of(
                         "",
                         rule,
-                        "No second zone answers. Writes stop until it is back, or until you run: cluster zones lift");
+                        "Fewer than two zones answer. Writes are blocked until two zones answer,"
+                                + " or until you run: cluster zones lift");
     }
 
     /** Returns a warning if the states of the nodes differ. */
@@ -209,8 +210,8 @@ final class StatusTable {
                 "The logs of these nodes have " + nodes.size()
                         + " different origins, so the nodes reject each other: nodes by origin=" + nodes,
                 "To keep the data of a majority, first stop all other nodes, and then empty their directories.",
-                "To keep the data of a minority, do not empty any directory, or no leader can be",
-                "elected. Put the old directories of the majority back, or restore a backup.");
+                "To keep the data of a minority, put back the old directories of the majority, or restore a backup.",
+                "In that case, do not empty any directory: the nodes could then not elect a leader.");
     }
 
     /** Returns the index from which the lag of a node is measured. It is the maximum of the leader's last index and all commit indexes. */

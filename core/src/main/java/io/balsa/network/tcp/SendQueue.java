@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A ring of bytes that wait for a peer's socket. They are written with a single call.
+ * A ring buffer for the bytes that wait to be written to a peer's socket. The bytes are written with a single call.
  *
  * <pre>
  *        head                tail                          tail               head

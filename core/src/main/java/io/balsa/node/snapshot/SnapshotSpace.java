@@ -11,13 +11,13 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space. Without a new snapshot, the log could then never
- * be compacted.
+ * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space. The node could then never write a snapshot, and
+ * never compact the log.
  *
  * <ul>
  *   <li>The node starts the next snapshot while there is still space for it. The node assumes that the state grows by at most as many bytes
- *       as the log does. Until the snapshot starts, the log may use half of the space that the snapshot does not need. The other half is
- *       kept for the entries that arrive while the snapshot is written.
+ *       as the log does. The remaining free space is split into two halves. The log may use one half before the snapshot starts. The other
+ *       half is kept for the entries that arrive while the snapshot is written.
  *   <li>If the log grows beyond these limits, or if other programs use the space, the log is not allowed to create a new file. But the log
  *       may always create its second file, because a log with one file cannot be compacted.
  * </ul>
@@ -51,7 +51,7 @@ final class SnapshotSpace implements Agent {
     private long lookedNs;
     /**
      * The newest snapshot at the last check of the free space. {@code isPossible} is true if the disk has had room for a second snapshot at
-     * any time since this one was taken.
+     * any time since {@code last} was taken.
      */
     private volatile @Nullable SnapshotFile last;
 
@@ -81,7 +81,7 @@ final class SnapshotSpace implements Agent {
         look(clock.nanoTime());
     }
 
-    /** Returns by how many bytes the log may grow after the last snapshot before the next snapshot is due. */
+    /** Returns how many bytes the log may grow between the last snapshot and the next one. */
     long logBytes() {
         return logBytes;
     }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that needs a snapshot requests a few parts at a time. It requests more when half of them have arrived. So a slow disk or
  * network slows down the sender, and no queue grows. If no byte of a part arrives in time, the node asks the next member, because any
- * member may have the file. The timeout is {@value #ANSWER_TICKS} ticks of 5 ms, or an election timeout if that is longer. Until it has
- * tried each member once, the node skips disconnected members without waiting.
+ * member may have the file. The timeout is {@value #ANSWER_TICKS} ticks of 5 ms, or an election timeout if that is longer. In its first
+ * round through the members, the node skips disconnected members without waiting.
  *
  * <p>After too many unanswered requests, the node switches to another snapshot, if a member has one that is new enough. "Too many" means
  * {@value #PATIENCE} requests, or the number of members if that is more. If no member has such a snapshot, the node gives up, and the
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the leader's log still has all entries after that snapshot.
  *
  * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
- * offers a snapshot again. The node waits for the same time if it has the snapshot but could not install it.
+ * offers a snapshot again. The node waits equally long if it has the snapshot but could not install it.
  *
  * <p>A witness requests only the first part of a file, which is the head of the snapshot. It never tells other nodes about its own
  * snapshots.
@@ -158,8 +158,8 @@ final class SnapshotTransfer implements Agent {
         }
         tickNs += passed * TICK_NS;
         sender.tick((int) Math.min(passed, ANSWER_TICKS));
-        // Count only one tick without an answer, even if more time has passed. The disk may have blocked this thread,
-        // which then could neither receive nor send messages.
+        // Count only one tick without an answer, even if more time has passed. This thread may have been blocked by the
+        // disk, and unable to receive or send messages.
         requests.tick();
         silentTicks++;
     }
@@ -283,7 +283,7 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Withdraws a snapshot from the store if it is damaged, and then returns true. This node must receive the snapshot again. */
+    /** Returns whether a snapshot is damaged. If so, withdraws it from the store, and this node must receive it again. */
     private boolean isWithdrawn(final SnapshotFile newest) {
         final StorageException damage = store.withdrawIfDamaged(newest);
         if (damage != null) {
@@ -311,7 +311,7 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Handles a member that does not have the requested file. That member's newest snapshot can be used instead, if its index is at least
+     * Called when a member does not have the requested file. That member's newest snapshot can be used instead, if its index is at least
      * {@code leastIndex}.
      */
     private void onGone(final int from, final SnapshotId other) {
@@ -327,8 +327,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Handles a member that is not connected. Until each member was tried once, the node asks the next member immediately. Later, the node
-     * waits, so that disconnected members have time to return.
+     * Handles a member that is not connected. In the first round through the members, the node asks the next member immediately. In later
+     * rounds, the node waits, so that disconnected members have time to return.
      */
     private void onAway(final int from) {
         if (from == sourceId && unanswered < nodeIds.get().length - 1) {

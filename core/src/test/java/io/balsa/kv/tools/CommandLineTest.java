@@ -72,7 +72,7 @@ class CommandLineTest {
                 "remove                    | Missing required parameter: 'I'",
                 "add 4                     | give both the node id and --at, or neither",
                 "add --at localhost:1      | give both the node id and --at, or neither",
-                "scan --limit -1           | not a limit: --limit=-1",
+                "scan --limit -1           | the limit is negative: --limit=-1",
                 "scan --limit x            | 'x' is not an int",
             })
     void shouldPrintOneLineAndReturnTwoWhenClusterArgumentsAreInvalid(final String line, final String expected) {

@@ -96,7 +96,7 @@ final class FrameWriter {
         headers(streamId, Http2Flags.END_STREAM, isStarted ? NOTHING : START, result);
     }
 
-    /** Rejects a request that is not a call of gRPC. */
+    /** Rejects a request that is not a gRPC call. */
     void notGrpc(final int streamId) {
         headers(streamId, Http2Flags.END_STREAM, NOT_GRPC, NOTHING);
     }

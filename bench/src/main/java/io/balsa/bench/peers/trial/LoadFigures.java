@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one load on one system in one round. If the load killed nodes, the latency is the time until a new command was answered.
- * It counts from the kill of the leader, or from the restart of all nodes. For such a load, the rate, the processor times and the shares
- * are 0.
+ * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate, the processor times and the
+ * shares are 0.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
  * @param commandsPerSecond commands answered per second in the measured part

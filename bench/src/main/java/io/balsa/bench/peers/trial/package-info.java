@@ -1,6 +1,6 @@
 /**
  * Measures one system under every load. One such measurement is a <em>trial</em>. {@link io.balsa.bench.peers.trial.Trial} starts new nodes
- * for it. Each trial runs in a separate process, whose class path contains the system's adapter.
+ * for each trial. A trial runs in a separate process, whose class path contains the system's adapter.
  *
  * <pre>
  *   {@link io.balsa.bench.peers.trial.TrialPlan}    the plan of a trial, a file written by the run

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the election times as {@code elections.json}, {@code elections.md} and {@code index.html}, a page that works without a network.
  *
- * <p>The curves are drawn as in the paper: they show the cumulative percentage of elections over a logarithmic time axis. Each source of
- * times has its own drawing, and all drawings have the same axis.
+ * <p>The curves are drawn as in the paper: they show the cumulative percentage of elections over a logarithmic time axis. Each data source
+ * has its own chart, and the charts that are compared use the same time axis.
  */
 public final class ElectionReport {
     private static final int POINTS = 240;

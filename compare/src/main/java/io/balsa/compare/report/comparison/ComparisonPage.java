@@ -69,7 +69,7 @@ public final class ComparisonPage {
         final String kind =
                 switch (record.kind()) {
                     case BRANCHES -> "two commits, whose forks took turns";
-                    case SELF -> "a build with itself; the forks took turns";
+                    case SELF -> "a build compared with itself; the forks took turns";
                     case BASELINE -> "compared with saved forks of an earlier session";
                 };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "
