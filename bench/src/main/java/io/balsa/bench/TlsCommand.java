@@ -35,9 +35,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "tls",
         description = {
-            "Measures what TLS costs. Loads three clusters in turns: with plain connections, with TLS of the JDK, and"
-                    + " with TLS of Conscrypt. Prints rate, processor time and allocation. This takes less than three"
-                    + " minutes.",
+            "Measures what TLS costs. Puts load on three clusters, one at a time. They use plain connections, the"
+                    + " JDK's TLS, and Conscrypt's TLS. Prints rate, processor time and allocation. This takes less"
+                    + " than three minutes.",
             "Exit codes: 0 measured; 3 a load failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
@@ -82,8 +82,8 @@ final class TlsCommand implements Callable<Integer> {
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "Directory for the results, and for the nodes' data during the run. Its disk is the one"
-                    + " measured. Default: results/tls.")
+            description = "Directory for the results, and for the nodes' data during the run. The benchmark measures"
+                    + " the disk of this directory. Default: results/tls.")
     private Path output = home.resolve("results").resolve("tls");
 
     private TlsCommand() {}

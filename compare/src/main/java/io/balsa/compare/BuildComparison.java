@@ -47,7 +47,7 @@ public final class BuildComparison {
      * Creates a comparison.
      *
      * @param place folder for the reports and for the stored copies of builds
-     * @param effort length of each fork
+     * @param effort how long each fork runs
      * @param minutes approximate duration of the comparison
      * @param question the question to answer, with its margin
      * @param jvmArguments JVM flags of the forks, unless a benchmark defines its own
@@ -110,8 +110,8 @@ public final class BuildComparison {
     }
 
     /**
-     * Returns those of the chosen benchmarks that also exist in the older build with the same parameter names. JMH ignores an unknown
-     * parameter. So with different parameters, the two builds would do different work.
+     * Returns the chosen benchmarks that also exist in the older build with the same parameter names. JMH ignores an unknown parameter. So
+     * with different parameters, the two builds would do different work.
      */
     static List<ForkPlan> common(
             final List<ForkPlan> chosen,
@@ -132,7 +132,8 @@ public final class BuildComparison {
                     + " parameters: build=" + label + ", missing=" + added);
         }
         if (!added.isEmpty()) {
-            remarks.add("new or with other parameters, so not compared: " + added);
+            remarks.add("these benchmarks were not compared, because they are new or their parameters differ: "
+                    + added);
         }
         return common;
     }

@@ -38,7 +38,7 @@ record EntryFile(Path path, EntryFileHead head) {
                     return new EntryFile(path, head);
                 }
             }
-            throw Damage.at(path, 0, "the head of a file with entries", "bytes that fail its checksum");
+            throw Damage.at(path, 0, "the head of an entry file", "bytes with a wrong checksum");
         }
     }
 
@@ -64,7 +64,7 @@ record EntryFile(Path path, EntryFileHead head) {
                 if (length == 0) {
                     final String found = end < head.lengthBytes()
                             ? "a file of " + end + " instead of " + head.lengthBytes() + " bytes"
-                            : "bytes that fail their checksum";
+                            : "bytes with a wrong checksum";
                     throw Damage.at(path, offset, "entry " + index, found);
                 }
                 final DirectBuffer buffer = reader.buffer();

@@ -34,7 +34,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private final RequestEncoder encoder = new RequestEncoder();
     private final ReplyDecoder reply = new ReplyDecoder();
     private String problem = "";
-    /** Whether the current problem with the chosen nodes was logged. Reset after a chosen node has answered a query. */
+    /** Whether the current problem with the chosen nodes was logged. Becomes false again when a chosen node answers a query. */
     private boolean isProblemLogged;
 
     private long nowNs;
@@ -237,8 +237,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Returns the connection for queries. Returns null while the client first tries to reach the nodes that the user chose for reads.
-     * Queries wait until that attempt has ended.
+     * Returns the connection for queries. Returns null during the client's first attempt to connect to a chosen node. Queries wait until
+     * that attempt has ended.
      */
     private @Nullable MemberConnection way() {
         if (reader != null && (reader.isUp() || reader.problems().last().isEmpty())) {
@@ -257,9 +257,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Fails the queries that exceed the node's limit. The node would close the connection when it receives one of them,
-     * and later queries would never be sent. If the node runs the first release, also converts the queries to the old
-     * format, because that node would close the connection on an unknown kind of query.
+     * Fails the queries that exceed the node's limit. Otherwise the node would receive such a query and close the connection, and later
+     * queries would never be sent. If the node runs the first release, also converts the queries to the old format, because that node would
+     * close the connection on an unknown kind of query.
      */
     private void adaptToNode() {
         final MemberConnection way = way();

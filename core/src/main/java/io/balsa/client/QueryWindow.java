@@ -13,7 +13,7 @@ package io.balsa.client;
  */
 final class QueryWindow {
     /**
-     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The reserve is needed because long
+     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The limit is this low because long
      * answers may leave half of each buffer unused.
      */
     private static final int ANSWER_BYTES = 4 << 20;

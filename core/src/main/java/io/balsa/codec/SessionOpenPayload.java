@@ -26,7 +26,7 @@ public final class SessionOpenPayload {
 
     /**
      * The initial limit for the size of a response, in bytes. It is valid until an entry contains another limit. It does not apply to logs
-     * that Balsa's first release created. Their first entry contains no origin (the log's random id).
+     * that Balsa's first release created. Such a log is recognized by its first entry, which contains no origin (the log's random id).
      */
     public static final int FIRST_LIMIT = 64 << 10;
 

@@ -7,7 +7,7 @@ package io.balsa.consensus;
  * <p>All settings except {@code nodeId} and {@code seed} can be changed with {@link Raft#configure} while a node runs. Use
  * {@link #toBuilder()} for a change, so that all values are checked again.
  *
- * @param nodeId id of this node, from 1
+ * @param nodeId id of this node, at least 1
  * @param electionTicks minimum number of ticks without a leader before a node starts an election; must be above {@code heartbeatTicks}
  * @param maxElectionTicks exclusive upper limit of the random election timeout; the lower limit is {@code electionTicks} (paper, 5.2)
  * @param heartbeatTicks number of ticks between heartbeats of a leader, at least 1
@@ -30,10 +30,10 @@ package io.balsa.consensus;
  * @param leaseDurationNs duration of a lease, 0 for no lease; see {@link Raft#requestLeaseRead}. The lease starts with a heartbeat that a
  *     quorum answers. While it lasts, reads need no messages. A lease needs {@code checkQuorum}. The duration must be equal on all nodes.
  *     It must be shorter than the duration of {@code electionTicks - 2} ticks, minus the possible clock drift in that time. Two ticks are
- *     subtracted because a voter's next tick may come right after the heartbeat. If that tick was late, one more tick may follow at once
+ *     subtracted because a voter may count two ticks right after the heartbeat: a delayed tick, and then the next regular tick
  * @param quietStart whether a restarted node waits {@code electionTicks} before it votes or starts an election. The wait gives the node
- *     time to hear from an existing leader. That leader may know that the disk of this node was replaced by an older state, see
- *     {@link RaftOutput#onEntriesLost}
+ *     time to hear from an existing leader. If the disk of this node was reset to an older state, that leader may detect the lost entries;
+ *     see {@link RaftOutput#onEntriesLost}
  * @param stepDownOnRemoval whether a leader becomes a follower after it has applied a membership in which it is not a voter (dissertation,
  *     4.2.2). Otherwise it stays leader until another node is elected, but no longer counts toward a quorum
  * @param firstReadId number of the first read. The leader also sees the read numbers of followers. If a message can still arrive after its

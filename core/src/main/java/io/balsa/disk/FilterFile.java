@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * A file that forwards all calls to another file. Subclasses override the methods that should behave differently. Only {@link #word} is not
  * forwarded: it uses {@link #write} of this file.
  *
- * <p>Threading, ownership and errors: same as for the other file.
+ * <p>Threading, ownership and errors: same as for the wrapped file.
  */
 public class FilterFile implements DiskFile {
     private final DiskFile file;

@@ -36,8 +36,8 @@ public final class StorageException extends RuntimeException {
     }
 
     /**
-     * Returns the description of the damage and omits the advice, which is meant for the operator of a node. This is useful for files that
-     * do not belong to a node. If the exception is not about damage, returns the whole message.
+     * Returns the description of the damage, without the advice for the node's operator. Use it for files that do not belong to a node,
+     * because the advice does not apply to them. If the exception is not about damage, returns the whole message.
      */
     public String finding() {
         return finding;

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * One part of the list of changes that starts at a requested revision.
  *
- * <p>A part ends at the end of a revision, unless a single revision needs several responses. The next part starts at {@link #nextRevision},
+ * <p>A part contains only whole revisions, unless a single revision needs several responses. The next part starts at {@link #nextRevision},
  * and omits the first {@link #skipped} changes of that revision.
  *
  * <pre>

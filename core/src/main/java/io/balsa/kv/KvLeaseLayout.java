@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses.
- * For transactions, the header's field "is then" names the executed branch. Here, that field is 1 if some keys or leases did not fit into
- * the response.
+ * Responses about leases reuse the header's field "is then", which otherwise names the executed branch of a transaction. The field is 1 if
+ * some keys or leases did not fit into the response.
  *
  * <p>Threading: stateless.
  */
@@ -92,7 +92,7 @@ public final class KvLeaseLayout {
     }
 
     /**
-     * Decodes a lease from a response. The result has only those keys of the lease that are in the response.
+     * Decodes a lease from a response. The result may contain only some of the lease's keys, because the size of a response is limited.
      *
      * @param id the requested lease
      * @throws KvException if there is no such lease

@@ -27,7 +27,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     /**
      * A user.
      *
-     * @param password data to check the password; null if the user cannot log in with a password
+     * @param password data that is used to verify the password; null if the user cannot log in with a password
      * @param roles names of the roles
      */
     public record User(@Nullable KvPassword password, List<String> roles) {
@@ -102,7 +102,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     /**
      * Returns whether a user may read or write all keys of a range. The range may be covered by several permissions together.
      *
-     * @param isWrite true to write, false to read
+     * @param isWrite true to check the right to write, false to check the right to read
      */
     public boolean allows(final String userName, final KvRange range, final boolean isWrite) {
         final User user = users.get(userName);
@@ -113,7 +113,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns the key up to which a user may read or write all keys, starting at {@code key}. The result is empty if there is no upper
+     * Returns the end of the range that starts at {@code key} and that the user may read or write. The result is empty if there is no upper
      * bound, and null if the given key is not permitted.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {

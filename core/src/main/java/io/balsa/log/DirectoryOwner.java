@@ -26,10 +26,10 @@ final class DirectoryOwner {
         return found.clusterId() == asked.clusterId()
                 ? new StorageException("data directory belongs to another node: path=" + path + ", expected node "
                         + asked.nodeId() + ", found node " + found.nodeId()
-                        + "; name another directory or correct the node id")
+                        + "; use another directory, or correct the node id")
                 : new StorageException("data directory belongs to another cluster: path=" + path + ", expected cluster "
                         + asked.clusterId() + ", found cluster " + found.clusterId()
-                        + "; name another directory or correct the cluster id");
+                        + "; use another directory, or correct the cluster id");
     }
 
     /** Returns the exception for a full node that opens a witness's directory, or a witness that opens a full node's directory. */
@@ -41,8 +41,8 @@ final class DirectoryOwner {
     }
 
     /**
-     * Returns whether a node has voted or stored an entry in a directory. If not, a node with another id may use the directory, which was
-     * then probably created with a wrong node id or cluster id.
+     * Returns whether a node has voted or stored an entry in a directory. If not, a node with another id may use the directory. Such an
+     * unused directory was probably created with a wrong node id or cluster id.
      */
     static boolean hasPromised(
             final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {

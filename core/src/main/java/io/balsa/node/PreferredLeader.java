@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
  *
  * <p>Elections do not depend on priorities, so priorities cannot leave a cluster without a leader. This class does not use
  * {@link io.balsa.consensus.RaftConfig#priority}. With that option, a voter that cannot reach a majority could block the only candidate
- * that can reach one.
+ * that can win.
  *
  * <p>A node is ready when it has been connected for some time, and is up to date. It may be slightly behind the leader, because under load
- * all followers are slightly behind. Followers also measure how long the preferred nodes have been connected. So after a failure, the newly
- * elected leader can transfer leadership almost at once.
+ * all followers are slightly behind. Every node, even a follower, measures how long the preferred nodes have been connected. So after a
+ * failure, the newly elected leader can transfer leadership almost at once.
  *
  * <p>A preferred node may soon lose the leadership again, for example because of its disk. The leader then waits longer before the next
  * transfer to that node. So a faulty node cannot disturb the cluster for long. The longer wait also limits the harm if the nodes have
@@ -95,8 +95,8 @@ final class PreferredLeader {
         }
 
         /**
-         * Resets the wait before a transfer to its initial value, once the preferred node has been leader for long enough. A short time as
-         * leader proves nothing, because a leader with a blocked or full disk may seem healthy at first.
+         * Resets {@code waitTicks} to its initial value when the preferred node has been leader for long enough. A short time as leader
+         * proves nothing, because a leader with a blocked or full disk may seem healthy at first.
          */
         void judgeLastTransfer(final boolean isLedWell) {
             ledTicks = isLedWell ? ledTicks + 1 : 0;

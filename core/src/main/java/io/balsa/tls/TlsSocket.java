@@ -17,7 +17,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that uses TLS, or is plain if {@link TlsMode#OPTIONAL} permits it.
+ * A connection that uses TLS. With {@link TlsMode#OPTIONAL}, it may also be plain (unencrypted).
  *
  * <p>The handshake is a part of connecting: {@link #finishConnect} returns true when it is complete. On the accepting side, {@link #read}
  * returns 0 until the handshake is complete. So the owner's time limits for a new connection also apply to the handshake.
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. No method blocks.
  */
 final class TlsSocket extends SocketChannel implements TlsChannel {
-    /** Upper limit for the bytes that a plain client or node sends before it waits for an answer. */
+    /** Maximum number of bytes that a client or node without TLS sends before it waits for an answer. */
     private static final int PLAIN_GREETING_BYTES = 1024;
 
     private final TlsSockets sockets;
@@ -41,7 +41,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
 
     private @Nullable SSLEngine engine;
     private @Nullable TlsStream stream;
-    /** Whether the {@link HandshakeThread} uses the engine at the moment. */
+    /** Whether the {@link HandshakeThread} is currently using the {@code SSLEngine}. */
     private volatile boolean isBusy;
 
     private volatile @Nullable TlsKey key;

@@ -49,7 +49,7 @@ record ApiMethod<Q extends Record, A extends Record>(
                 call -> new UnaryListener<>(call, handler));
     }
 
-    /** Creates a method with many answers. Depending on {@code kind}, the method also has many requests. */
+    /** Creates a method that returns a stream of answers. Depending on {@code kind}, it may also take a stream of requests. */
     static <Q extends Record, A extends Record> ApiMethod<Q, A> streaming(
             final String name,
             final MethodDescriptor.MethodType kind,
@@ -78,7 +78,7 @@ record ApiMethod<Q extends Record, A extends Record>(
         return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler);
     }
 
-    /** Adds a check before each call. The check rejects a call with an exception that contains the status. */
+    /** Adds a check before each call. To reject a call, the check throws an exception that contains the status. */
     ApiMethod<Q, A> checking(final Consumer<ApiCall<?>> check) {
         return new ApiMethod<>(name, kind, paths, requestType, answerType, call -> {
             check.accept(call);

@@ -35,13 +35,13 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     private static final double START_SECONDS = 6;
 
-    /** Approximate speed at which a system writes the log that it must later recover. */
+    /** Approximate speed at which a system writes its log before a measurement of recovery. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
     /** Approximate speed at which a system fills a key-value store. */
     private static final double KEYS_PER_SECOND = 50_000;
 
-    /** Returns the system name that stands for Balsa in this run. */
+    /** Returns the name that Balsa has in {@code systems}. */
     public String balsa() {
         return systems.get(0);
     }

@@ -80,7 +80,7 @@ public final class Judge {
                     key,
                     metric,
                     question,
-                    "too few forks: " + armA.size() + " then, " + armB.size() + " now",
+                    "too few forks: " + armA.size() + " in the earlier measurement, " + armB.size() + " in this one",
                     failures);
         }
         final SessionSpread spread = history.spread(key, metric);
@@ -97,7 +97,7 @@ public final class Judge {
                 .with(null, remarks);
     }
 
-    /** Returns the question with a margin of at least 10%, for arms that were measured at different times. */
+    /** Returns the same question, but with a margin of at least 10%. Use it if the arms were measured at different times. */
     static Question betweenSessions(final Question question) {
         return question.within(Math.max(BETWEEN_SESSIONS, question.margin()));
     }
@@ -131,8 +131,8 @@ public final class Judge {
         if (contradicts) {
             return verdict.overruled(
                     Outcome.INCONCLUSIVE,
-                    "the metrics disagree: by " + metric + " " + outcome + ", by " + metric.twin() + " " + other + ": "
-                            + twin);
+                    "the metrics disagree: " + metric + " gives " + outcome + ", but " + metric.twin() + " gives "
+                            + other + ": " + twin);
         }
         return verdict;
     }
@@ -145,8 +145,8 @@ public final class Judge {
         }
         final Integer more = morePairs(estimate, question);
         final String advice = more == null
-                ? "more forks would not decide this soon: the interval is too wide, or the effect is too close to the"
-                        + " margin"
+                ? "a clear result would need too many forks: the interval is too wide, or the effect is too close to"
+                        + " the margin"
                 : "about " + more + " more forks of each arm would decide this";
         return verdict.with(more, List.of(advice)).with(more, remarks);
     }

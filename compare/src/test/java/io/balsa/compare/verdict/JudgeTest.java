@@ -149,7 +149,7 @@ class JudgeTest {
         assertThat(verdict.metric()).isEqualTo(Metric.PROCESSOR_TIME);
         assertThat(verdict.outcome()).isEqualTo(INCONCLUSIVE);
         assertThat(verdict.reasons().get(0))
-                .startsWith("the metrics disagree: by processor time EQUIVALENT, by wall time REGRESSED");
+                .startsWith("the metrics disagree: processor time gives EQUIVALENT, but wall time gives REGRESSED");
         assertThat(verdict.reasons()).noneMatch(reason -> reason.contains("more forks"));
     }
 

@@ -17,8 +17,8 @@ public final class MembershipChange {
         /** The node becomes a voter that stores no payloads. Only possible for a new node or a learner. */
         ADD_WITNESS,
         /**
-         * The node becomes a learner. A voter loses its vote. If the change uses a joint membership, the voter keeps its vote until that
-         * membership ends.
+         * The node becomes a learner. If the node was a voter, it loses its vote. In a change that uses a joint membership, this happens
+         * only when that membership ends.
          */
         ADD_LEARNER,
         /** The node leaves the cluster. */
@@ -75,8 +75,8 @@ public final class MembershipChange {
     }
 
     /**
-     * Returns the change that sets whether commits need two zones, see {@link Membership#needsTwoZones}. It has no operations, and is also
-     * possible in a joint membership.
+     * Returns the change that sets whether commits need two zones, see {@link Membership#needsTwoZones}. This change has no operations, and
+     * is also allowed during a joint membership.
      */
     public static MembershipChange twoZones(final boolean isNeeded) {
         return isNeeded ? REQUIRE_ZONES : LIFT_ZONES;
@@ -102,7 +102,7 @@ public final class MembershipChange {
     }
 
     /**
-     * Returns the id of the node for an operation. With 0, the operation has no effect.
+     * Returns the id of the node that an operation applies to. If the id is 0, the operation has no effect.
      *
      * @param i position of the operation, from 0 to {@link #operationCount()} exclusive
      */

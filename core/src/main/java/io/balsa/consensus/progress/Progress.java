@@ -75,7 +75,7 @@ public final class Progress {
         return state;
     }
 
-    /** Returns the highest index that is known to be durable on the member and equal to the leader's log, 0 for none. */
+    /** Returns the highest index up to which the member's log is known to be durable and to match the leader's log; 0 for none. */
     public long matchIndex() {
         return matchIndex;
     }
@@ -143,7 +143,7 @@ public final class Progress {
         receiving = false;
     }
 
-    /** Records that the member is still receiving a long message. This holds until the member's next answer. */
+    /** Records that the member is still receiving a long message. The member's next answer clears this flag. */
     public void onReceiving() {
         receiving = true;
     }
@@ -303,9 +303,9 @@ public final class Progress {
 
     /**
      * Returns whether a snapshot should be offered now. The member must be active. After a failed snapshot, the leader first waits for the
-     * answer to the next heartbeat. Otherwise a member that cannot store the snapshot would get one offer after another.
+     * answer to the next heartbeat. Without this wait, a member that cannot store the snapshot would get one offer after another.
      *
-     * @param baseIndex last index that the leader's log no longer contains
+     * @param baseIndex index just before the first entry of the leader's log
      */
     public boolean needsSnapshot(final long baseIndex) {
         return state != ProgressState.SNAPSHOT

@@ -175,8 +175,8 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Sets the value of the key that {@link #seek} was called with. If the old value is in a {@code ValueChain}, this chain is not freed:
-     * the caller now owns it.
+     * Sets the value of the key that was last passed to {@link #seek}. If the old value is in a {@code ValueChain}, this chain is not
+     * freed: the caller now owns it.
      */
     void set(
             final DirectBuffer key,
@@ -306,7 +306,7 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Returns a snapshot of the contents for another thread, while this thread continues to change the tree.
+     * Returns a snapshot of the contents. Another thread can read the snapshot while this thread continues to change the tree.
      *
      * <p>This call copies one reference per page. Until the snapshot is closed, the first change to each page also copies the page.
      *

@@ -89,12 +89,12 @@ final class ArchiveRestore {
 
     /**
      * Prints a note if the state may contain writes from after the chosen time. This can happen because the log does not record a time
-     * for each write. It matters if the user wants to undo a wrong write that came directly after that time.
+     * for each write. The note matters if the user wants to undo a wrong write that came directly after the chosen time.
      */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());
         if (state.timeIndex() > 0 && state.timeIndex() < state.lastIndex() && latest.isAfter(time)) {
-            err.println("note: the entries after " + state.timeIndex() + " were written between "
+            err.println("note: the entries after index " + state.timeIndex() + " were written between "
                     + Instant.ofEpochMilli(state.timeMs()) + " and " + latest
                     + ", so some may be later than --at; to leave them all out, use --at-index " + state.timeIndex());
         }

@@ -36,7 +36,7 @@ record NodeAnswers(long clusterId) {
                                         + node.member().nodeId() + ", address="
                                         + node.member().clientAddress(),
                                 node)
-                        + System.lineSeparator() + "wait for it, or check that this address leads to it");
+                        + System.lineSeparator() + "wait longer, or check that the node is reachable at this address");
             }
             NodeProcess.pause();
         }

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Logs the connections with one member. If connections repeatedly end for the same reason, only the first two
- * disconnects are logged. Two incompatible nodes try to connect several times per second, and their log messages could
- * fill the disk.
+ * disconnects are logged. Without this limit, the messages could fill the disk, because two incompatible nodes try to connect several times
+ * per second.
  *
  * <p>Threading: the transport's thread.
  */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * messages are lost, but the next connection never starts in the middle of a message.
  *
  * <p>If the connection breaks while a message is offered, the connection is closed immediately. But the handler is
- * notified only later, in {@link #accept} or {@link #doWork}. The reason is that the core calls {@code offer}, and must
- * not be called back during that call.
+ * notified only later, in {@link #accept} or {@link #doWork}. The reason is that the core calls {@code offer}, and the handler must not
+ * call the core before {@code offer} returns.
  *
  * <p>Threading: the transport's thread. Ownership: see {@link io.balsa.network.Transport} and {@link io.balsa.network.FrameHandler}.
  * Allocates nothing while the connection is open.
@@ -320,7 +320,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     private boolean take(final DirectBuffer buffer, final int offset, final int length) {
-        // A message longer than a keep-alive cannot be one, so pass it on without reading its type.
+        // A longer message cannot be a keep-alive, so pass it on without reading its type.
         if (length > KEEP_ALIVE_LENGTH) {
             return handler.onFrame(peerId, buffer, offset, length);
         }
@@ -355,7 +355,7 @@ final class PeerLink implements Consumer<SelectionKey> {
                     "a peer has reconnected with a different data directory: peer=" + peerId + ", incarnation="
                             + newIncarnation
                             + ", before=" + incarnation
-                            + "; if it lost its data, it votes again when it has caught up");
+                            + "; if the peer has lost its data, it does not vote until it has caught up");
         }
         wasConnected = true;
         incarnation = newIncarnation;

@@ -202,7 +202,7 @@ class CommandLineTest {
 
         assertThatThrownBy(() -> cluster.awaitAnswer(cluster.node(1), Duration.ZERO))
                 .hasMessageContaining("address=" + cluster.node(1).member().clientAddress())
-                .hasMessageContaining("check that this address leads to it");
+                .hasMessageContaining("check that the node is reachable at this address");
     }
 
     @Test

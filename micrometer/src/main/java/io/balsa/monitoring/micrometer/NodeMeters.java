@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Micrometer's names use dots, and do not contain the unit. So {@code balsa_state_age_seconds} becomes {@code balsa.state.age}, with the
- * unit seconds. A registry for Prometheus converts the name back to the form with underscores and unit. Each meter has the id of its node
+ * unit seconds. A Prometheus registry converts the name back: it uses underscores and appends the unit. Each meter has the id of its node
  * as the tag {@code node_id}.
  *
  * <p>Micrometer cannot import an existing histogram. So {@code balsa_commit_seconds} becomes a timer and several gauges. The timer

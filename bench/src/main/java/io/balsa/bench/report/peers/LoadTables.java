@@ -11,7 +11,7 @@ import io.balsa.compare.report.EnvironmentFacts;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 
-/** Every figure of every load, and the facts about the machine. */
+/** Builds the tables with all results of each load, and the table that describes the machine. */
 final class LoadTables {
     private static final double NS_PER_US = 1e3;
 
