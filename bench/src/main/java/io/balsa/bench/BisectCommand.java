@@ -32,9 +32,10 @@ import picocli.CommandLine.Spec;
         name = "bisect",
         description = {
             "Finds the commit between GOOD and BAD that made one benchmark slower. Each step compares a commit with"
-                    + " GOOD. If several commits made it slower, this finds the one that caused most of BAD's slowdown.",
-            "Exit codes: 1 found; 2 BAD is not clearly slower, or a step was inconclusive; 3 a step was invalid; 64"
-                    + " usage error."
+                    + " GOOD. If several commits made the benchmark slower, the search finds the commit that caused"
+                    + " most of the slowdown.",
+            "Exit codes: 1 if the commit was found; 2 if BAD is not clearly slower, or a step was inconclusive; 3 if"
+                    + " a step was invalid; 64 for a usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

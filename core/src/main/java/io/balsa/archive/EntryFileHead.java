@@ -50,7 +50,7 @@ record EntryFileHead(
     /**
      * Decodes a head from a record. Returns null if the record is damaged.
      *
-     * @throws io.balsa.disk.StorageException if it has another format
+     * @throws io.balsa.disk.StorageException if the record has an unknown format version
      */
     static @Nullable EntryFileHead decode(final StoredRecord record, final Path file) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -26,8 +26,8 @@ public final class ClientConfig {
     private final List<MemberAddress> readers;
     private final LocalPort[] localPorts;
     /**
-     * Whether the client has its own certificate, instead of the certificate of a local node. Its own certificate may name a user, and only
-     * a TLS connection can authenticate that user.
+     * Whether the client has its own certificate, instead of the certificate of a local node. The client's own certificate may name a user,
+     * and only a TLS connection can authenticate that user.
      */
     private final boolean hasOwnCertificate;
 
@@ -113,8 +113,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Returns the nodes that get local queries, which need no leader. These are the nodes chosen for queries, if there
-     * are any. Otherwise they are the nodes of this process. If there are none either, they are all members.
+     * Returns the nodes to which the client sends local queries. Such queries need no leader. The result is the first of these lists that
+     * is not empty: the nodes chosen for queries, the nodes of this process, all members.
      */
     List<MemberAddress> nearestNodes() {
         if (readers.isEmpty() && localPorts.length > 0) {
@@ -255,8 +255,9 @@ public final class ClientConfig {
          * Adds a node of this process, and also the other members that this node knows. Also copies the cluster id and the TLS settings
          * from the node.
          *
-         * <p>While this node is the leader, requests reach it through memory instead of the network. They pass the same checks and have the
-         * same guarantees. While another node is the leader, requests go to the client port of that node.
+         * <p>While this node is the leader, requests reach it through memory instead of the network. These requests pass the same checks
+         * and have the same guarantees as requests over the network. While another node is the leader, requests go to the client port of
+         * that node.
          */
         public Builder node(final LocalNode node) {
             final LocalPort port = node.localPort();
@@ -338,7 +339,7 @@ public final class ClientConfig {
 
         /**
          * Sets how many bytes of unanswered requests the client keeps, so that it can send them again. The limit applies separately to
-         * commands and to queries. When it is reached, further requests wait. Default: 4 MiB.
+         * commands and to queries. When the limit is reached, further requests wait. Default: 4 MiB.
          */
         public Builder retainedBytes(final int bytes) {
             retainedBytes = bytes;

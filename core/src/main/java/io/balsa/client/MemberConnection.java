@@ -139,10 +139,7 @@ final class MemberConnection implements AutoCloseable {
         return new MemberConnection(config, cluster, false, readers, selector, listener, nowNs);
     }
 
-    /**
-     * Continues to connect if necessary, checks the timeouts, reads the received messages and passes them to the
-     * listener.
-     */
+    /** Continues a pending connection attempt, checks the timeouts, and passes the received messages to the listener. */
     void poll(final long currentNs) {
         nowNs = currentNs;
         try {
@@ -297,8 +294,8 @@ final class MemberConnection implements AutoCloseable {
         }
         final WrongPort wrong = phase == Phase.GREETING ? connection.wrongPort() : null;
         if (wrong != null) {
-            // Give up only if all other members also had a wrong port. Another member may still accept this client, for
-            // example while a cluster turns TLS on or off.
+            // Give up only if all other members also failed with a WrongPort. Another member may still accept this
+            // client, for example while a cluster turns TLS on or off.
             final MemberAddress node = Objects.requireNonNull(address);
             onRefused(wrong.isFinalFor(config) && problems.areWrongPorts(config.members(), node), wrong.text());
             problems.markWrongPort(node);

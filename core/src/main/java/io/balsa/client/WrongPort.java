@@ -5,7 +5,7 @@ enum WrongPort {
     NEEDS_TLS("the node requires TLS, and this client has connected without it; set tls.mode"
             + " and the certificate files. For the scripts, set them in the file that"
             + " BALSA_TLS names. In a program, use ClientConfig.Builder.tls"),
-    FOR_NODES("this is the port for other nodes; use the client port, which is the second port of a member");
+    FOR_NODES("this is the port for other nodes; use the client port, the last part of host:peerPort:clientPort");
 
     private final String text;
 

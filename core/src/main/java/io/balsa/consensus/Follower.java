@@ -134,7 +134,8 @@ final class Follower {
 
     /**
      * Returns whether the leader lacks an entry that was committed in a later term. A majority has then left the leader's term, so the
-     * leader can never commit its own entry at this index. If it has committed that entry, data was lost, and this node must stop.
+     * leader can never commit its own entry at this index. If the leader has committed its own entry anyway, data was lost, and this node
+     * must stop.
      *
      * @param index first index at which this node does not have the leader's entry
      */
@@ -143,8 +144,8 @@ final class Follower {
     }
 
     /**
-     * Handles an append from the current leader if the log has no room for its entries. The append still shows up to which index the logs
-     * match, and what is committed.
+     * Handles an append from the current leader if the log has no room for its entries. The node still learns from the append how far the
+     * logs match, and what is committed.
      *
      * <p>The node sends an acknowledgement only for entries that it has not acknowledged yet. Each acknowledgement makes the leader send
      * more entries at once, and those entries would not fit.

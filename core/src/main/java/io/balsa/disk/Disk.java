@@ -85,7 +85,10 @@ public interface Disk {
     /** Makes all creations, renames and deletions in a directory durable. */
     void syncDirectory(Path directory) throws IOException;
 
-    /** Makes the names of all parent directories durable. An earlier process may have created them and stopped before it synced them. */
+    /**
+     * Syncs all directories above this one, so that the whole path is durable. An earlier process may have created these directories and
+     * stopped before it synced them.
+     */
     default void syncWayTo(final Path directory) throws IOException {
         final Path parent = directory.toAbsolutePath().getParent();
         if (parent != null) {
@@ -114,7 +117,7 @@ public interface Disk {
      * Locks {@code file} exclusively, until the lock is closed or the process ends.
      *
      * @param file lock file in an existing directory; created if it does not exist
-     * @param holder text for the file that identifies the process, for example a process id; padded with spaces
+     * @param holder text that identifies the process, for example a process id; it is padded with spaces and written to the file
      * @throws DiskLockedException if this or another process already holds the lock
      */
     DiskLock lock(Path file, String holder) throws IOException;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KvChangeReader {
     /**
-     * The records that one transaction has replaced or deleted may use at most the heap size divided by this number. Without a limit, the
-     * records of one range delete could be larger than the whole heap.
+     * Limits the memory for the records that one transaction has replaced or deleted. The limit is the heap size divided by this number.
+     * Without a limit, the records of one range delete could be larger than the whole heap.
      */
     private static final int HEAP_SHARE = 16;
 
@@ -38,7 +38,7 @@ final class KvChangeReader {
         return read(range, fromRevision, withPrevious, false);
     }
 
-    /** @param withCompacted whether to accept compacted changes that the node still has */
+    /** @param withCompacted whether to also return changes that are compacted, but that the node has not deleted yet */
     KvChanges read(
             final KvRange range, final long fromRevision, final boolean withPrevious, final boolean withCompacted) {
         final int flags = withPrevious ? KvItemLayout.WITH_PREVIOUS : 0;

@@ -47,7 +47,7 @@ public final class FrameReader {
         return length;
     }
 
-    /** Returns the offset after a frame in {@link #buffer}. */
+    /** Returns the offset in {@link #buffer} at which the next frame starts. */
     public int next(final int frameOffset) {
         return frameOffset + EntryFrame.align(EntryFrame.length(buffer, frameOffset));
     }

@@ -16,18 +16,19 @@ import org.agrona.MutableDirectBuffer;
  * Detects a term that had two leaders, and removes the entries of the leader that the cluster has not followed.
  *
  * <p>A node with an old copy of its disk has forgotten its newest votes. So it can vote a second time in a term. Together with nodes that
- * have not voted in that term, it can elect a second leader. No rule can prevent this. These nodes cannot distinguish the situation from
- * a normal restart while the other nodes are down, in which Raft must allow an election. After a term with two leaders, two logs have
- * different entries with the same index and term. Raft treats these entries as equal.
+ * have not voted in that term, it can elect a second leader. No rule can prevent this. To these nodes, the situation looks like a normal
+ * restart while the other nodes are down. Raft must allow an election in that case. After a term with two leaders, two logs have different
+ * entries with the same index and term. Raft treats these entries as equal.
  *
- * <p>So the first entry of each term contains a random number, the stamp of the term. It also repeats the stamp of the previous term
- * ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a commit.
- * When the follower receives this entry, it compares both stamps with its own log. If the stamp of the current term differs, the current
- * term has two leaders. If the repeated stamp differs, the previous term had two leaders.
+ * <p>So the first entry of each term contains a random number, the stamp of the term. That entry also repeats the stamp of the previous
+ * term ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a
+ * commit. When the follower receives this entry, it compares both stamps with its own log. If the stamp of the current term differs, the
+ * current term has two leaders. If the repeated stamp differs, the previous term had two leaders.
  *
- * <p>A stamp is not compared if a leader with an older release started the term, or if a log no longer has the term's first entry. If
- * that entry is damaged but committed, it counts as missing, because the node may never need it again. If the entry is damaged and not
- * committed, the node stops. If it continued, it could receive entries from one leader and acknowledge them to the other leader.
+ * <p>A stamp is not compared if a leader with an older release started the term, or if a log no longer has the term's first entry. If that
+ * entry is damaged but committed, the node treats it as missing and continues, because it may never need the entry again. If the entry is
+ * damaged and not committed, the node stops. If the node continued, it could receive entries from one leader and acknowledge them to the
+ * other leader.
  *
  * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
  */

@@ -95,7 +95,7 @@ public final class SnapshotStore {
      * <p>Renames damaged snapshots if the log contains all entries after the newest undamaged snapshot, see {@link #damages}.
      *
      * @param dataDirectory data directory of the node
-     * @param owner the node; its snapshots may come from other nodes of the same cluster
+     * @param owner identity of this node; snapshots from other nodes of the same cluster are also accepted
      * @param logBaseIndex last index before the first entry of the log, or {@link #NO_LOG}
      * @throws StorageException if the newest snapshot is damaged and cannot be replaced, if a snapshot belongs to another cluster, or if
      *     the directory cannot be used
@@ -211,7 +211,7 @@ public final class SnapshotStore {
         return files.isEmpty() ? 0 : files.get(0).head().index();
     }
 
-    /** Returns the snapshot with an id, or null if this node does not have it. */
+    /** Returns the snapshot with the given id, or null if this node does not have it. */
     public @Nullable SnapshotFile find(final SnapshotId id) {
         for (final SnapshotFile file : retained) {
             if (file.id().equals(id)) {
@@ -221,7 +221,7 @@ public final class SnapshotStore {
         return null;
     }
 
-    /** Returns the snapshot with an index, or null if this node does not have it. */
+    /** Returns the snapshot with the given index, or null if this node does not have it. */
     public @Nullable SnapshotFile find(final long index) {
         for (final SnapshotFile file : retained) {
             if (file.head().index() == index) {
@@ -247,7 +247,7 @@ public final class SnapshotStore {
 
     /**
      * Returns the free bytes on the disk minus the length of the newest snapshot. Older snapshots count as free space, because
-     * {@link #write} deletes them if necessary. A negative result means that another snapshot of that length does not fit. Any thread.
+     * {@link #write} deletes them if necessary. A negative result means that another snapshot of that length does not fit. Thread-safe.
      */
     public long spareBytes() {
         final List<SnapshotFile> files = retained;
@@ -395,8 +395,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Durably deletes the snapshots after an index, because they belong to another log. If a snapshot is being received, that transfer will
-     * fail, see {@link SnapshotReceiver#offeredAt}.
+     * Durably deletes the snapshots after the given index, because they belong to another log. If a snapshot is being received, that
+     * transfer will fail, see {@link SnapshotReceiver#offeredAt}.
      *
      * @throws StorageException if a file cannot be deleted
      */
@@ -490,7 +490,7 @@ public final class SnapshotStore {
         }
     }
 
-    /** Returns the files with a name suffix, oldest first. */
+    /** Returns the files whose names end with the given suffix, oldest first. */
     List<Path> filesOf(final String suffix) throws IOException {
         final List<Path> files = new ArrayList<>(disk.list(directory));
         files.removeIf(file -> !nameOf(file).endsWith(suffix));

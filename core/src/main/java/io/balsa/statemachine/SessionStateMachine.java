@@ -5,11 +5,11 @@ package io.balsa.statemachine;
  * when the session ends.
  *
  * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns of a new session before the session's first
- * command. It learns of the end of a session after the session's last command. Like commands, these calls have the same position in the log on
- * all nodes. The rules of {@link #apply} for determinism and exceptions also hold for these calls. The session opens or ends even if the method
- * throws an exception.
+ * command. It learns of the end of a session after the session's last command. Like a command, each such notification happens at the same
+ * log position on all nodes. The rules of {@link #apply} for determinism and exceptions also hold for the notifications. The session opens
+ * or ends even if the method throws an exception.
  *
- * <p>Closing a client also closes its session. If the client's process or connection ends without closing the client, the session remains
+ * <p>Closing a client also closes its session. If the client's process or connection ends before the client is closed, the session remains
  * open. The client can then reconnect and continue the session. To release something after a time, use a {@link TimedStateMachine} as well.
  */
 public interface SessionStateMachine extends StateMachine {

@@ -53,7 +53,7 @@ final class DatabaseExport {
     }
 
     /**
-     * Creates the file. It is deleted when the channel is closed.
+     * Writes the export to a temporary file. The file is deleted when the returned channel is closed.
      *
      * @throws IOException if there is no room for temporary files
      */

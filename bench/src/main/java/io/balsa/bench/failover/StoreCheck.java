@@ -7,10 +7,10 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Compares the contents of the store with the acknowledged commands. Each command of the load has appended to a key of its own.
+ * Compares the contents of the store with the acknowledged commands. Each command of the load has appended its value to a different key.
  *
  * @param lost acknowledged commands whose key is missing
- * @param repeated keys whose value is not the result of exactly one command
+ * @param repeated keys whose value has the wrong length, for example because a command was applied twice
  */
 record StoreCheck(long lost, long repeated) {
     /** Reads all keys with the load's prefix in linearizable reads, and compares them with the acknowledged commands. */

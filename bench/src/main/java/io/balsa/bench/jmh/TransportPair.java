@@ -86,7 +86,7 @@ final class TransportPair implements AutoCloseable {
             nowNs = clock.nanoTime();
             step();
             if (nowNs - startNs > PATIENCE_NS) {
-                throw new IOException("the two nodes do not connect: seconds=10");
+                throw new IOException("the two nodes did not connect within 10 seconds");
             }
         }
     }

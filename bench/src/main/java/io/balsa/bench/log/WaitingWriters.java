@@ -79,11 +79,11 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Runs the writers until {@code syncCount} syncs have ended. The method ends when no writer is waiting any more.
+     * Runs the writers until {@code syncCount} syncs have ended. Then waits until all appended entries are durable.
      *
      * @param first number of writers in the first group. This is also the highest number of writers that append at once. The first sync
-     *     covers their entries. The other writers append during that sync, and the second sync covers their entries. The groups then take
-     *     turns. If there is only one group, all writers append after each sync, and the disk is idle meanwhile
+     *     covers the first group's entries. The other writers append during that sync, and the second sync covers their entries. The groups
+     *     then take turns. If there is only one group, all writers append after each sync, and the disk is idle meanwhile
      */
     void write(final int writers, final int first, final int syncCount) throws IOException {
         syncsBefore = syncs;
@@ -131,8 +131,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that a given sync of the last {@link #write} made durable. Syncs count from 0, and the argument must be
-     * at least 1.
+     * Returns the number of entries that a given sync of the last {@link #write} made durable. The first sync has the number 0, but the
+     * argument must be at least 1.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);

@@ -19,7 +19,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     private final CommandPort port;
     private final NanoClock clock;
     private AnswerHandler load = (tag, failure) -> {};
-    /** Send and answer times, indexed by the command's tag. Tags increase by one from 0. */
+    /** Send and answer times, indexed by the command's tag. The tags are 0, 1, 2, and so on. */
     private long[] sentNs = new long[FIRST_CAPACITY];
 
     private long[] answeredNs = new long[FIRST_CAPACITY];

@@ -77,7 +77,7 @@ public final class LoadFlames {
     private static String describe(final CommitTimes.Tail tail) {
         return String.format(
                 Locale.ROOT,
-                "p%s is %.3f ms; %,d of %,d commits are slower, in %,d time intervals of %.2f s in total",
+                "p%s is %.3f ms; %,d of %,d commits are slower; they ran in %,d intervals that total %.2f s",
                 number(tail.percentile()),
                 tail.thresholdNs() / NS_PER_MS,
                 tail.slow(),

@@ -21,7 +21,7 @@ public final class LoadSeries {
         return measured;
     }
 
-    /** Returns how the machine has disturbed the loads so far, with one line for each remark. The list is empty if the machine was quiet. */
+    /** Returns remarks on how the machine has disturbed the loads so far, one line each. The list is empty if the machine was quiet. */
     public List<String> remarks() {
         return Remarks.ofLoads(disturbances);
     }

@@ -21,7 +21,7 @@ final class Continuation {
      * Prepares the next look at a comparison. A look is one judgement of all forks that have run so far.
      *
      * @param earlier the forks that have run
-     * @throws IOException if a fork has failed, because the comparison would stay invalid
+     * @throws IOException if an earlier fork has failed; more forks cannot make such a comparison valid
      */
     Continuation(final ComparisonRecord before, final List<ForkRecord> earlier, final ComparisonPlan plan)
             throws IOException {
@@ -81,8 +81,8 @@ final class Continuation {
     }
 
     /**
-     * Returns the largest estimate of the necessary pairs of forks, over all verdicts on a benchmark. This includes
-     * the verdicts on the benchmark's percentiles. Their keys consist of the benchmark's key, a space and the percentile.
+     * Returns how many pairs of forks a benchmark needs. This is the highest number that any of its verdicts recommends, including the
+     * verdicts on its percentiles. The key of a percentile's verdict consists of the benchmark's key, a space and the percentile.
      */
     private int advisedPairs(final String key) {
         return record.verdicts().stream()

@@ -25,7 +25,7 @@ public record JmhBenchmark(
         @Nullable List<String> own,
         List<String> appended) {
 
-    /** Returns the JVM flags for this benchmark, in JMH's order: prepended flags, its own or else the inherited flags, appended flags. */
+    /** Returns the JVM flags in JMH's order: {@code prepended}, {@code own} (or {@code inherited} if that is null), {@code appended}. */
     List<String> jvmArguments(final List<String> inherited) {
         final List<String> all = new ArrayList<>(prepended);
         all.addAll(own == null ? inherited : own);

@@ -50,7 +50,7 @@ public final class Git {
     /**
      * Runs a command that changes the repository.
      *
-     * @param problem start of the message if the command fails
+     * @param problem text with which the exception's message starts if the command fails
      * @throws IOException if git is not installed or the command fails; the message contains git's output
      */
     public void carryOut(final String problem, final String... arguments) throws IOException, InterruptedException {

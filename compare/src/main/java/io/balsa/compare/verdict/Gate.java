@@ -19,8 +19,8 @@ public final class Gate {
     private Gate() {}
 
     /**
-     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark times single operations, the verdicts on
-     * its percentiles follow its own verdict.
+     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark times single operations, the list also has
+     * verdicts on its percentiles, directly after the benchmark's verdict.
      */
     public static List<Verdict> paired(
             final List<ForkRecord> forks, final String armA, final String armB, final Question question) {

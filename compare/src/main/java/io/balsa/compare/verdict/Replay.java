@@ -56,7 +56,8 @@ public final class Replay {
         blocks.values().removeIf(block -> !block.containsKey(ARM_A) || !block.containsKey(ARM_SAME));
         if (blocks.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no block of two identical arms: forks=" + recording.size() + ", arms=" + ARM_A + ", " + ARM_SAME);
+                    "no block of the recording contains both of the identical arms: forks=" + recording.size()
+                            + ", arms=" + ARM_A + ", " + ARM_SAME);
         }
         numbers = List.copyOf(blocks.keySet());
         benchmarks = recording.stream().map(ForkRecord::key).distinct().sorted().toList();

@@ -35,15 +35,16 @@
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
  * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
- * margins. The comparison also counts how often threads sleep, but not for how long ({@link io.balsa.compare.verdict.Sleeps}).
+ * margins. The comparison also counts how often threads sleep, but does not measure how long they sleep
+ * ({@link io.balsa.compare.verdict.Sleeps}).
  *
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
- * its margin, and the other benchmarks get its time ({@link io.balsa.compare.verdict.Precision}).
+ * its margin. The remaining time goes to the other benchmarks ({@link io.balsa.compare.verdict.Precision}).
  *
- * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs with the new forks, and
- * the speed of the machine may have changed since then. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore widened by the
- * usual difference between sessions of identical code ({@link io.balsa.compare.verdict.SessionSpread}). A session is a measurement of one commit
- * at one time. A comparison with saved forks has a margin of at least 10%, so it finds only large changes.
+ * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs with the new forks,
+ * and the speed of the machine may have changed since they ran. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore
+ * widened by the usual difference between sessions of identical code ({@link io.balsa.compare.verdict.SessionSpread}). A session is a
+ * measurement of one commit at one time. A comparison with saved forks has a margin of at least 10%, so it finds only large changes.
  *
  * <p><b>Checks.</b> Tests measure the error rates on simulated noisy machines. {@link io.balsa.compare.verdict.Replay} measures them on
  * recorded forks, and shows how often a slowdown of a given size is found.

@@ -49,7 +49,8 @@ class ReplayTest {
 
     @Test
     void shouldFailWhenThereIsNothingToCompare() {
-        assertThatThrownBy(() -> new Replay(List.of(), 1)).hasMessageStartingWith("no block of two identical arms");
+        assertThatThrownBy(() -> new Replay(List.of(), 1))
+                .hasMessageStartingWith("no block of the recording contains both of the identical arms");
     }
 
     private static List<ForkRecord> recording(final int blocks, final String... benchmarks) {

@@ -43,7 +43,7 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
         return Files.exists(folder.resolve(ClusterProcesses.FILE)) || Files.exists(folder.resolve(JoinedNode.FILE));
     }
 
-    /** Returns the folder of a node in the folder of a cluster. */
+    /** Returns the path of a node's folder, which is inside the given cluster folder. */
     public static Path nodeFolder(final Path folder, final int nodeId) {
         return folder.resolve("node-" + nodeId);
     }

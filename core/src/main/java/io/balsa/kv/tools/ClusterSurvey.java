@@ -37,8 +37,8 @@ final class ClusterSurvey {
     }
 
     /**
-     * Time limit for the answer of a node whose folder is on this machine. It is short, because a local node that hangs must not delay the
-     * command for long.
+     * Time limit for the answer of a node whose folder is on this machine. The limit is short, because a local node that hangs must not
+     * delay the command for long.
      */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -117,7 +117,7 @@ final class ClusterSurvey {
         return reports().stream().anyMatch(report -> report.nodeId() == nodeId) ? null : addressOfOther(nodeId);
     }
 
-    /** Returns the highest known id of all nodes, 0 for none. */
+    /** Returns the highest node id in this survey, or 0 if no id is known. */
     int highestId() {
         return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
     }

@@ -24,7 +24,7 @@ final class ClusterTls {
     private ClusterTls() {}
 
     /**
-     * Reads the settings from the file that the environment names, if any.
+     * Reads the settings from the file that {@code BALSA_TLS} names, if that variable is set.
      *
      * @throws IllegalArgumentException when the file is not usable
      */
@@ -46,7 +46,7 @@ final class ClusterTls {
             return TlsConfig.ofProperties(properties);
         } catch (final IOException e) {
             throw new IllegalArgumentException(
-                    "the file for TLS cannot be read: " + VARIABLE + "=" + file + ", cause=" + e, e);
+                    "the file with the TLS settings cannot be read: " + VARIABLE + "=" + file + ", cause=" + e, e);
         }
     }
 
@@ -91,8 +91,8 @@ final class ClusterTls {
     }
 
     /**
-     * Prepares this process for requests to the cluster that a node belongs to. The process uses the node's certificate, unless the
-     * environment names other TLS settings.
+     * Prepares this process for requests to the cluster that a node belongs to. The process uses the node's certificate, unless
+     * {@code BALSA_TLS} names a file with other TLS settings.
      */
     static void useForJoined(final TlsConfig ofNode) {
         final String file = System.getenv(VARIABLE);

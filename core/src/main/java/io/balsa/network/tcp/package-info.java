@@ -15,7 +15,7 @@
  * connection.
  *
  * <p>If a message is damaged or too long, its connection is closed and the error is counted in {@link io.balsa.network.NetworkCounters}. A
- * node with nothing to send sends keep-alives. So if a connection is silent for too long, it is dead.
+ * node with nothing to send sends keep-alives. So if a connection is silent for too long, the node treats it as broken.
  */
 @NullMarked
 package io.balsa.network.tcp;
