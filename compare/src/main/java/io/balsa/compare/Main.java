@@ -41,9 +41,9 @@ import picocli.CommandLine.Spec;
             "",
             "Is the new build slower? Versus runs the JMH benchmarks of both builds in turns and compares their times.",
             "",
-            "REGEX selects benchmarks as in JMH. The name of a benchmark selects only that one: Parser.parse. Add"
-                    + " {size=64} to run it with one value of a parameter. Add @sample to compare percentiles"
-                    + " as well.",
+            "REGEX selects benchmarks as in JMH. A benchmark's name, such as Parser.parse, selects only that"
+                    + " benchmark. Append {size=64} to the name to use only one value of a parameter."
+                    + " Append @sample to compare percentiles as well.",
             ""
         },
         footer = {
@@ -192,7 +192,7 @@ public final class Main implements Callable<Integer> {
         }
         if (words.size() >= 2 && words.subList(0, 2).stream().allMatch(word -> word.endsWith(".json"))) {
             if (words.size() > 2) {
-                throw wrong("two result files are compared as a whole: unexpected="
+                throw wrong("result files cannot be filtered; they are compared as a whole: unexpected="
                         + String.join(" ", words.subList(2, words.size())));
             }
             System.out.print(ScoreComparison.read(Path.of(words.get(0)), Path.of(words.get(1)))
@@ -219,7 +219,7 @@ public final class Main implements Callable<Integer> {
             }
             if (save != null) {
                 store.keep(save, List.of(now.jar()), save, now.commit(), now.dirty());
-                System.out.println("kept as " + save + "; compare with it: --baseline " + save);
+                System.out.println("kept as " + save + "; to compare with this build, use --baseline " + save);
             }
             return standing.exitCode();
         } finally {

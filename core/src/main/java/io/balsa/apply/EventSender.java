@@ -85,7 +85,7 @@ final class EventSender {
     /**
      * Answers the requests whose answer is ready, until the egress ring is full.
      *
-     * @param limit limits the count and the time of the work; this call resets it
+     * @param limit limits the number of requests and the time spent; this call resets the limit
      * @return the number of requests that were checked
      */
     int run(final WorkLimit limit) {

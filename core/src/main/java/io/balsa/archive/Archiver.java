@@ -199,8 +199,8 @@ public final class Archiver implements AutoCloseable {
     }
 
     /**
-     * Returns the time in nanoseconds since the archive last contained all applied entries. If it has not caught up yet, returns the time since
-     * the start of the archiver.
+     * Returns the time in nanoseconds since the archive last contained all applied entries. If the archive has never caught up, returns
+     * the time since the start of the archiver.
      */
     public long lagNs() {
         return Math.max(0, clock.nanoTime() - copiedNs);

@@ -13,7 +13,7 @@ public interface ClientPort extends AutoCloseable {
     /**
      * Returns the port for clients that run in the same process as the node.
      *
-     * @throws UnsupportedOperationException if there is none, which is the default
+     * @throws UnsupportedOperationException if there is no such port; the default implementation always throws
      */
     default LocalPort localPort() {
         throw new UnsupportedOperationException("this node has no port for clients that run in the same process: port="

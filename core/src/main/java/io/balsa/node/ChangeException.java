@@ -52,7 +52,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /**
-     * The change was rejected because the voters after the change would need an unavailable node for their majority.
+     * The change was rejected because a node is unavailable. After the change, the voters would have no majority without that node.
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
      */
@@ -77,7 +77,7 @@ public final class ChangeException extends RuntimeException {
     /**
      * The change was rejected because of the zones of the members.
      *
-     * @param isNeeded whether the rule that commits need two zones is already active
+     * @param isNeeded whether the cluster already requires two zones for each commit
      */
     static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
         return new ChangeException(

@@ -69,7 +69,7 @@ public record StageFile(int nodeId, int every, List<StageSample> samples) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(StageFileHeadDecoder.TEMPLATE_ID, header)) {
             throw new StorageException("no stage times: file=" + file.path() + ", expected=a file header, found="
-                    + file.size() + " bytes with other data; set " + NodeSetting.STAGE_CAPACITY.key()
+                    + file.size() + " bytes without that header; set " + NodeSetting.STAGE_CAPACITY.key()
                     + " and start the node again");
         }
         final StageFileHeadDecoder head =

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The core knows only the
- * membership. The documentation of this package describes how else a witness differs from a full node.
+ * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The consensus core
+ * knows the membership, but not this setting. The documentation of this package describes how a witness differs from a full node.
  *
  * <p>A witness joins as a learner, like any node. While it is a learner, it may get entries that the leader then loses in a crash. The
  * witness would then reject all candidates, because its log is longer than their logs. So a witness is added only if the <em>full</em>
@@ -63,7 +63,7 @@ final class WitnessRule {
         refuseIf(
                 !PartSettings.versions(config).contain(ProtocolVersions.WITNESSES),
                 "peer.version",
-                "that version has no witnesses");
+                "that version does not support witnesses");
     }
 
     private static void refuseIf(final boolean holds, final String key, final String why) {
@@ -86,7 +86,7 @@ final class WitnessRule {
         }
     }
 
-    /** Returns why this leader rejects a change, or null. A new voter that is not connected is checked after it has connected. */
+    /** Returns why this leader rejects a change, or null. If a new voter is not connected yet, it is checked when it connects. */
     @Nullable
     ChangeException objection(final MembershipChange change) {
         final Membership now = raft.membership();

@@ -6,7 +6,7 @@ package io.balsa.statemachine;
  *
  * <p>The leader sets the clock with entries of the log. The clock does not change between two of these entries, and it never goes back. It
  * follows the clock of the leader's machine. The machine's clock can be behind the clock of the cluster, for example after a change of leader.
- * The clock of the cluster then runs at 9/10 of the normal speed until both are equal.
+ * The clock of the cluster then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
  * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired
  * timer, or the start or end of a session. A query may only call {@link #timeMs}, {@link #count} and {@link #expiryMs}.

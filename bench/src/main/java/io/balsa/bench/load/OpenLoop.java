@@ -100,7 +100,7 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
         return true;
     }
 
-    /** Counts the commands that were due but never sent. The result of the load includes them in {@code intended}. */
+    /** Counts the commands that were due but never sent. They are included in the result's {@code intended} count. */
     private long skipUnsent() {
         long unsent = 0;
         while (isMoreToSend()) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;
     /**
-     * Number of steps of a typical search, including the steps that double the rate, the binary search, and the second tries of failed
+     * Number of steps in a typical search. It counts all steps: doubling the rate, the binary search, and the retries of failed
      * rates.
      */
     private static final int USUAL_STEPS = 12;
@@ -78,9 +78,9 @@ final class KneeSweep {
         }
         progress.result(
                 search.knee() == 0
-                        ? "knee: below %,d/s, where the search began"
+                        ? "knee: below %,d/s, the first rate that was tried"
                                 .formatted(settings.integer(BenchSetting.KNEE_FROM))
-                        : "knee: up to %,d/s, p%s stays within %s ms"
+                        : "knee: at rates up to %,d/s, p%s stays within %s ms"
                                 .formatted(search.knee(), settings.text(BenchSetting.KNEE_PERCENTILE), objectiveMs()));
         return new KneeRecord(percentile, objectiveNs, search.knee(), List.copyOf(steps));
     }

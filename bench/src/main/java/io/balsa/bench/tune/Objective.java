@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The figure that a search improves. The cost of a trial is the natural logarithm of this figure, negated for the throughput. So a lower
- * cost is always better. The difference of two costs is the logarithm of a ratio.
+ * cost is always better. The difference of two costs is the logarithm of the ratio of the two figures.
  */
 public enum Objective {
     /** Commands per second in a closed loop. */

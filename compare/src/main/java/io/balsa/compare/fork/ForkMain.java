@@ -15,7 +15,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  *
  * <ul>
  *   <li>It ends the JVM, even if the benchmark has left threads running.
- *   <li>It accepts any value of a parameter. JMH's command line splits values at commas.
+ *   <li>It accepts parameter values that contain commas. JMH's command line would split such values.
  *   <li>If the JVM is told to end while the benchmark runs, it prints the stack of the benchmark's threads.
  * </ul>
  */
@@ -78,8 +78,8 @@ public final class ForkMain {
     }
 
     /**
-     * Keeps both ends of a deep stack. The inner end shows what the thread waits for, and the outer end shows the calling line of the
-     * benchmark.
+     * Keeps both ends of a deep stack. The innermost frames show what the thread waits for. The outermost frames show which line of the
+     * benchmark made the call.
      */
     private static List<String> shortened(final List<String> frames) {
         final int half = TOLD_FRAMES / 2;

@@ -215,7 +215,7 @@ public final class ServerProgram implements Callable<Integer> {
         }
         final int responseBytes = nodeConfig.getInt(NodeSetting.MAX_RESPONSE_BYTES);
         if (responseBytes < KvResponseLayout.MIN_CAPACITY) {
-            throw new IllegalArgumentException("too small for the store's responses: "
+            throw new IllegalArgumentException("a setting is too small for the store's responses: "
                     + NodeSetting.MAX_RESPONSE_BYTES.key() + "=" + responseBytes + "; use at least "
                     + KvResponseLayout.MIN_CAPACITY);
         }
@@ -232,10 +232,11 @@ public final class ServerProgram implements Callable<Integer> {
         final List<String> lines = new ArrayList<>(List.of(
                 "  first.members=IDS                 ids of the first members, as in 1,2,3; default: all",
                 "  advertise=HOST[:PEER_PORT:CLIENT_PORT]    address to announce, for a node that joins or has moved",
-                "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if others connect to another one",
+                "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if not the one that others use",
                 "  leader.preferred=IDS              nodes that should lead, the highest priority first, as in 2,3",
-                "  sync.policy=EVERY_BATCH           sync each batch before acknowledging it; or NEVER",
-                "  threading.mode=SHARED             threads of the node; or SHARED_INLINE_SYNC",
+                "  sync.policy=EVERY_BATCH           EVERY_BATCH: sync before acknowledging; NEVER: do not sync",
+                "  threading.mode=SHARED             SHARED: a separate thread syncs the log;"
+                        + " SHARED_INLINE_SYNC: one thread does everything",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
                 "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/security.md",
                 "  etcd.port=PORT                    also serve clients of etcd, see docs/etcd.md"));

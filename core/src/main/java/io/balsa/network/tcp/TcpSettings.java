@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  *
  * @param maxMessageLength length of the longest message in bytes, sent or received; must be equal on every node. If a peer starts to send a
  *     longer message, its connection is closed
- * @param sendQueueBytes size of the queue for each peer. It grows for a single longer message
- * @param receiveBufferBytes size of the receive buffer for each peer. It grows for a single longer message
+ * @param sendQueueBytes size of the queue for each peer. The queue grows if a single message is longer
+ * @param receiveBufferBytes size of the receive buffer for each peer. The buffer grows if a single message is longer
  * @param socketSendBufferBytes SO_SNDBUF; 0 for the operating system's default, which adapts to the traffic
  * @param socketReceiveBufferBytes SO_RCVBUF; 0 for the operating system's default
  * @param maxPendingHandshakes maximum number of connections whose handshake is not complete, at least 1

@@ -15,10 +15,10 @@ import org.apache.commons.statistics.descriptive.Median;
 
 /**
  * The points in the plots, each with three figures: throughput, p99.9 and processor time. The points come from the three phases of a
- * search, which the package {@code io.balsa.bench.tune} describes: screen, race and confirmation. A candidate of the race or the
- * confirmation is one point, with the medians of its trials. Each trial of the screen is a point of its own.
+ * search, which the package {@code io.balsa.bench.tune} describes: screen, race and confirmation. In the race and confirmation
+ * phases, each candidate is one point, which shows the medians of its trials. In the screen phase, each trial is one point.
  *
- * @param screen trials of the screen
+ * @param screen trials of the screen phase
  * @param candidates the candidates; the first one is the unchanged profile
  */
 record Points(List<Point> screen, List<Point> candidates) {
@@ -61,7 +61,7 @@ record Points(List<Point> screen, List<Point> candidates) {
      *
      * @param name name of the candidate or trial
      * @param words the name and the changed settings, as text
-     * @param trials number of its trials
+     * @param trials number of trials that the point represents
      * @param front whether the point is on the Pareto front: no other candidate is better in one figure and at least as good in the others
      */
     record Point(
