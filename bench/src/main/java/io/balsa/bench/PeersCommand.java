@@ -168,14 +168,15 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--etcd-api",
             description =
-                    "Compare the key-value store with etcd, through etcd's API and with the same client: puts, range"
-                            + " reads and 1,000 watchers on 100,000 keys, then recovery and memory with a million keys.")
+                    "Compare the key-value store with etcd, through etcd's API and with the same client. First measures"
+                            + " puts, range reads and 1,000 watchers with 100,000 keys. Then measures recovery and"
+                            + " memory use with a million keys.")
     private boolean etcdApi;
 
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "Create the directory of this run here. Default: results/peers.")
+            description = "Parent of the directory for the results of this run. Default: results/peers.")
     private @Nullable Path output;
 
     @Option(
@@ -292,7 +293,7 @@ final class PeersCommand implements Callable<Integer> {
         }
         check(
                 bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES,
-                "--bytes: expected=one size up to " + MOST_VALUE_BYTES + " with --etcd-api");
+                "--bytes: with --etcd-api, give only one size, at most " + MOST_VALUE_BYTES);
         return STORE_LOADS.stream()
                 .map(load -> PeerLoad.onStore(load, clients(), bytes.get(0)))
                 .toList();

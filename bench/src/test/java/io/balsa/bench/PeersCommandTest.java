@@ -47,7 +47,7 @@ class PeersCommandTest {
         assertThat(run("peers", "--etcd-api", "--rates", "5")).isEqualTo(Main.EXIT_USAGE);
         assertThat(run("peers", "--etcd-api", "--bytes", "1025")).isEqualTo(Main.EXIT_USAGE);
 
-        assertThat(said.toString()).contains("--etcd-api, --rates: give only one of them", "one size up to 1024");
+        assertThat(said.toString()).contains("--etcd-api, --rates: give only one of them", "one size, at most 1024");
     }
 
     @Test

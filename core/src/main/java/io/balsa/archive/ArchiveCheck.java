@@ -55,7 +55,7 @@ public final class ArchiveCheck {
         final List<Path> folders = foldersWithFiles(disk, archive);
         if (folders.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no archive in this folder: path=" + archive + "; name the archive.dir of a node, or a backup");
+                    "no archive in this folder: path=" + archive + "; pass a backup file or the archive.dir of a node");
         }
         return folders.stream().map(folder -> ofNode(disk, folder, progress)).toList();
     }

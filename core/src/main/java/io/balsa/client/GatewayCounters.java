@@ -70,7 +70,7 @@ public final class GatewayCounters {
         return queries.get();
     }
 
-    /** Returns the number of replies to commands and queries that were passed to a connection. */
+    /** Returns how many replies were passed to a connection. Replies to both commands and queries count. */
     public long replies() {
         return replies.get();
     }

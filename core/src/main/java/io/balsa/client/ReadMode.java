@@ -58,8 +58,8 @@ public final class ReadMode {
      * the client sends the query directly to the leader. If there is no leader, the result is
      * {@link ResponseStatus#TOO_OLD}.
      *
-     * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
-     * @throws IllegalArgumentException if it is out of range
+     * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the mode once and reuse it
+     * @throws IllegalArgumentException if {@code maxAge} is out of range
      */
     public static ReadMode localWithin(final Duration maxAge) {
         return new ReadMode(Settings.nanosOfMillis("maxAgeMs", maxAge.toMillis()));

@@ -119,8 +119,8 @@ final class TwoSlotFile implements AutoCloseable {
     }
 
     /**
-     * Copies a slot into a record, even if it is damaged. If the disk cannot read the slot, the record is empty, so the caller treats it as
-     * damaged and uses the other slot.
+     * Copies a slot into a record, even if the slot is damaged. If the disk cannot read the slot, the record is empty, so the caller treats
+     * it as damaged and uses the other slot.
      *
      * @throws io.balsa.disk.StorageException if the other slot cannot be read either
      */

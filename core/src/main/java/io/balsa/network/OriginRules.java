@@ -20,7 +20,7 @@ public interface OriginRules {
     /**
      * Receives the origin (the random id) of a peer's log.
      *
-     * @param unseenIndex the peer does not know whether its log entries up to this index stored an origin
+     * @param unseenIndex the peer has deleted its log entries up to this index, and does not know whether they contained an origin
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 

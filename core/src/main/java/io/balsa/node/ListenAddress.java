@@ -109,7 +109,7 @@ final class ListenAddress {
                     "members on other machines cannot reach this node,"
                             + " because its address in the members list means 'this machine' on every machine: host="
                             + host
-                            + "; write an address that they can reach, and use it in the members list of"
+                            + "; choose an address that the other members can reach, and put it in the members list of"
                             + " every node. To listen on a different address, set bind");
         }
     }

@@ -53,8 +53,8 @@ final class WaitingReads {
     }
 
     /**
-     * Rejects requests that have waited for a leader's confirmation since before the previous call of this method; see
-     * {@link ReadQueue#refuseOverdue}. The node then accepts no further reads until a leader confirms a read.
+     * Rejects overdue requests; see {@link ReadQueue#refuseOverdue}. A request is overdue if it was already waiting for a leader's
+     * confirmation at the previous call of this method. After a rejection, the node accepts no new reads until a leader confirms a read.
      */
     void refuseOverdue() {
         if (queries.refuseOverdue() | snapshots.refuseOverdue()) {

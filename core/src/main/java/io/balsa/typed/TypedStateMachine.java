@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>All nodes apply the same commands in the same order, and must reach the same state:
  *
  * <ul>
- *   <li>Do not use random numbers or external data. Let the client put such values into the command. For the time, see
+ *   <li>Do not use random numbers or external data. Let the client put such values into the command. To use the current time, see
  *       {@link io.balsa.statemachine.TimedStateMachine}.
  *   <li>Do not depend on the order of a {@code HashMap} or {@code HashSet}. The order can change with a restart. Use a {@code TreeMap}.
  *   <li>Check a command before you change anything. An exception does not undo changes.
@@ -32,8 +32,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: called by one thread at a time. Each call sees the effects of earlier calls.
  *
  * @param <C> commands, which change the state
- * @param <Q> queries, which only read the state. They have a separate type, because a command that is sent as a query would change only one
- *     node
+ * @param <Q> queries, which only read the state. The separate type prevents a client from sending a command as a query, which would
+ *     change the state on only one node
  * @param <R> results of commands and queries
  */
 public interface TypedStateMachine<C, Q, R> extends StateMachine {

@@ -28,8 +28,8 @@ public class ApplyBenchmark {
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
     /**
-     * Size of a reply in bytes. The reply is copied into the session and to the egress ring. Commands have no such parameter, because they
-     * are not copied.
+     * Size of a reply in bytes. The reply is copied into the session and to the egress ring. There is no parameter for the size of a
+     * command, because commands are not copied.
      */
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;

@@ -14,7 +14,7 @@ public enum ProfileEvent {
      * Wall-clock time, including waits. The profiler is told not to combine equal samples. Each sample needs its own time
      * stamp, so that the samples of slow commits can be found.
      */
-    WALL("at most every 1 ms of each thread", "samples", List.of("interval=1000000", "nobatch")),
+    WALL("at most one sample per ms for each thread", "samples", List.of("interval=1000000", "nobatch")),
     /** Allocated bytes on the heap. */
     ALLOC("every 16 KiB", "bytes", List.of("alloc=16384")),
     /** Time during which threads wait for monitors and locks. */

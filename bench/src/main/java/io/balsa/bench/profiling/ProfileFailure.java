@@ -19,7 +19,7 @@ final class ProfileFailure {
     /**
      * Returns the reason as one line.
      *
-     * @param what the profiled program, with names and values
+     * @param what the start of the line: a text that identifies the profiled program
      * @param failure the error
      * @param printed output of the program, which may contain the cause; may be empty
      */
@@ -27,8 +27,8 @@ final class ProfileFailure {
         final String begin = what + ", event=" + event.word() + ", cause=";
         if (PERF_EVENTS.matcher(failure + printed).find()) {
             return begin
-                    + "the kernel does not let this user sample, kernel.perf_event_paranoid expected=1 or less, found="
-                    + paranoid() + "; set it with sysctl, or use --event wall";
+                    + "the kernel does not let this user sample, and kernel.perf_event_paranoid is "
+                    + paranoid() + "; set it to 1 or less with sysctl, or use --event wall";
         }
         return begin
                 + printed.lines()

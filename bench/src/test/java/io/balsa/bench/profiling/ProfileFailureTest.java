@@ -32,7 +32,7 @@ class ProfileFailureTest {
 
         assertThat(ProfileFailure.explain("what: name=x", ProfileEvent.CPU, failure, ""))
                 .startsWith("what: name=x, event=cpu, cause=the kernel does not let this user sample,")
-                .contains("kernel.perf_event_paranoid expected=1 or less, found=")
+                .contains("and kernel.perf_event_paranoid is ", "; set it to 1 or less")
                 .endsWith("use --event wall");
     }
 }

@@ -25,7 +25,7 @@ public final class EnvironmentFacts {
         facts.put("JVM", jvm.name() + " " + jvm.version() + " (" + jvm.vendor() + ")");
         facts.put("node flags", String.join(" ", environment.nodeJvmArguments()));
         facts.put("bench flags", String.join(" ", environment.benchJvmArguments()));
-        facts.put("commit", environment.commit() + (environment.dirty() ? ", with changes not committed" : ""));
+        facts.put("commit", environment.commit() + (environment.dirty() ? ", with uncommitted changes" : ""));
         return facts;
     }
 }

@@ -74,8 +74,9 @@ final class Stability {
         for (final List<ForkRecord> arm : List.of(armA, armB)) {
             final TwoGroups found = TwoGroups.of(metric.logsOf(arm));
             if (found.gap() > margin) {
-                groups.add("the forks of arm " + arm.get(0).arm() + " form two groups, "
-                        + Percent.share(found.slower()) + " of them slower by " + Percent.signed(found.gap())
+                groups.add("the forks of arm " + arm.get(0).arm() + " form two groups: "
+                        + Percent.share(found.slower()) + " of the forks are slower than the others by "
+                        + Percent.signed(found.gap())
                         + "; the compiler may have chosen between two versions of the code");
             }
         }
@@ -87,7 +88,7 @@ final class Stability {
         final List<String> remarks = new ArrayList<>();
         final int outliers = Outliers.count(values);
         if (outliers > 0) {
-            remarks.add("outliers by Tukey's fences: " + outliers + " of " + values.length + "; they were not removed");
+            remarks.add(outliers + " of " + values.length + " values are outliers (Tukey's rule); none was removed");
         }
         final double[] pressure = iterations(armA, armB)
                 .flatMap(iteration -> Stream.ofNullable(iteration.cpuPressure()))
@@ -95,13 +96,13 @@ final class Stability {
                 .toArray();
         final double[] steal =
                 iterations(armA, armB).mapToDouble(ForkRecord.Iteration::steal).toArray();
-        remarks.add("in the median iteration, threads of the machine waited for a processor in "
+        remarks.add("median over all iterations: some thread on this machine waited for a processor during "
                 + (pressure.length == 0
                         ? "an unknown part"
                         : Percent.share(Median.withDefaults().evaluate(pressure)))
-                + " of the time, and the host took "
+                + " of the time; the virtual machine's host used "
                 + Percent.share(Median.withDefaults().evaluate(steal))
-                + " of the processor time");
+                + " of the processor time for other work");
         return remarks;
     }
 

@@ -98,8 +98,8 @@ final class ClusterStart {
                     ? e
                     : new ClusterException(
                             e.getMessage() + System.lineSeparator() + "these nodes are still running: " + running
-                                    + "; show them with: cluster status, start another node with: cluster restart I,"
-                                    + " or stop all with: cluster stop",
+                                    + ". To show them, run 'cluster status'. To start another node, run"
+                                    + " 'cluster restart' with its id. To stop all nodes, run 'cluster stop'.",
                             e);
         }
     }

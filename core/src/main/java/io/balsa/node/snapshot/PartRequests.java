@@ -24,7 +24,7 @@ public final class PartRequests {
     public PartRequests(final int credit, final int timeoutTicks) {
         if (credit < 1 || timeoutTicks < 1) {
             throw new IllegalArgumentException(
-                    "part requests out of range: credit=" + credit + ", timeoutTicks=" + timeoutTicks + ", min=1");
+                    "credit and timeoutTicks must be at least 1: credit=" + credit + ", timeoutTicks=" + timeoutTicks);
         }
         this.credit = credit;
         this.timeoutTicks = timeoutTicks;

@@ -269,8 +269,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Installs the newest snapshot of this node, even if an earlier attempt to install it failed. A failure is reported to the leader,
-     * because the leader keeps its log for this node until the transfer has ended.
+     * Installs the newest snapshot of this node, even if an earlier attempt to install it failed. A failure is reported to the leader.
+     * Otherwise the leader would continue to keep old log entries for this node.
      */
     private boolean onTransferEnded(final boolean isReceived) {
         final SnapshotFile newest = store.latest();

@@ -58,7 +58,7 @@ final class EtcdClient extends CallbackClient {
                 }
             }
         }
-        throw new IllegalStateException("there is no leader: seconds=" + PeerSetup.CONNECT_TIMEOUT.toSeconds());
+        throw new IllegalStateException("no leader was found within " + PeerSetup.CONNECT_TIMEOUT.toSeconds() + " s");
     }
 
     private static boolean isLeader(final PeerSetup setup, final int node) {
