@@ -14,8 +14,8 @@ final class FailedEntry {
             "it would misread the commands that follow. Start it with the release that the other nodes run";
 
     private static final String WOULD_DIFFER =
-            "its state may be partly changed, and it would differ from the other nodes if it"
-                    + " continued. Remove the cause and start the node again; it continues with the same entry";
+            "its state may be partly changed. If the node continued, its state would differ from that of"
+                    + " the other nodes. Remove the cause and start the node again; it continues with the same entry";
 
     private static final String NO_MEMORY =
             "its state may be partly changed. Give the node more memory and start it again;"

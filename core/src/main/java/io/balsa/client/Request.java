@@ -23,7 +23,7 @@ abstract class Request {
         return mode() != null;
     }
 
-    /** Returns an array that starts with the command or query. */
+    /** Returns an array that holds the command or query at offset 0. The array may be longer. */
     abstract byte[] bytes();
 
     /** Returns the length of the command or query in bytes. */
@@ -31,7 +31,7 @@ abstract class Request {
 
     abstract long deadlineNs();
 
-    /** Completes the request with a response, which is borrowed. */
+    /** Completes the request with a response. The buffer is borrowed for the call. */
     abstract void answer(DirectBuffer response, int offset, int length);
 
     /** Completes the request without a response. Does nothing if the request is already complete. */

@@ -22,8 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the minimum and maximum of the timeout, and picks a new random timeout. Messages from a leader do not change the timeout, so
-     * an old timeout below the new minimum could otherwise stay in use. That would break a lease that relies on the minimum.
+     * Changes the minimum and maximum of the timeout, and picks a new random timeout. The old timeout must not stay in use: it may be
+     * below the new minimum, and a lease relies on that minimum. Messages from a leader would not replace the old timeout.
      */
     void configure(final int least, final int most) {
         leastTicks = least;

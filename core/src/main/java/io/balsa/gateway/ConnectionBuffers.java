@@ -112,7 +112,7 @@ final class ConnectionBuffers {
                 return null;
             }
         }
-        runOut("the state machine needs the rest of the memory");
+        runOut("client buffers are at their limit, which leaves memory for the state machine");
         return null;
     }
 

@@ -106,7 +106,7 @@ final class KvSortedReads {
                 entry.copyValue(0, new UnsafeBuffer(value), 0, value.length);
             }
         }
-        // A sort by value copies each value to the heap. So count its length, even if the response omits the value.
+        // A sort by value copies each value to the heap. So count the value's length, even if the response omits it.
         final int held = withValue ? entry.valueLength() : value.length;
         return new Candidate(number, value, key, KvResultLayout.RECORD_HEADER_LENGTH + key.length + held);
     }

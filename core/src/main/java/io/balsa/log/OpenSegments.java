@@ -20,7 +20,7 @@ final class OpenSegments {
     private final List<SegmentFile> open = new ArrayList<>();
     private long clock;
 
-    /** Creates a set that keeps at most this many unused files open. */
+    /** Creates an empty set. {@code most} is the limit on the number of open files. */
     OpenSegments(final int most) {
         this.most = most;
     }
@@ -43,7 +43,10 @@ final class OpenSegments {
         return true;
     }
 
-    /** Runs an action that opens a file. If the process has too many open files, closes unused segments first. */
+    /**
+     * Runs an action that opens a file. The action can fail if the process has too many open files.
+     * After a failure, this method closes an unused segment, if there is one, and tries again.
+     */
     void openAmongOthers(final Opening opening) throws IOException {
         boolean done = false;
         while (!done) {

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * The address that a node has announced to the members of its cluster.
  *
- * @param nodeId id of the node with this address, from 1
- * @param generation increases with each new address of the node, from 1; or {@link #FROM_SETTINGS}
+ * @param nodeId id of the node with this address, at least 1
+ * @param generation starts at 1 and increases with each new address of the node; or {@link #FROM_SETTINGS}
  * @param address the address as {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
  */
 public record Announcement(int nodeId, long generation, String address) {

@@ -26,7 +26,7 @@ public interface StateHashHandler {
      * Receives a hash of a peer's state. Hashes of builds with different command versions cannot be compared.
      *
      * @param commandVersion newest command version that the state machine of the peer can apply
-     * @param index index of the last applied entry, from 1
+     * @param index index of the last applied entry, at least 1
      * @param hash the hash, not 0
      */
     void onStateHash(int from, int commandVersion, long index, long hash);

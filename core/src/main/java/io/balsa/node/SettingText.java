@@ -59,8 +59,9 @@ final class SettingText {
         if (isForAShell(value)) {
             throw new IllegalArgumentException("not a plain path: " + key + "=" + value
                     + "; write the full path, without quotes, ~, file:, a drive letter,"
-                    + " variables, invisible characters or a trailing comment. Write "
-                    + asItStands(value) + " if an earlier start created a folder with exactly that name");
+                    + " variables, invisible characters or a trailing comment."
+                    + " If an earlier start already created a folder with exactly this name, write "
+                    + asItStands(value));
         }
         return PathText.parse(value);
     }
@@ -93,7 +94,7 @@ final class SettingText {
     static int[] distinctIds(final String key, final int[] ids) {
         if (Arrays.stream(ids).filter(id -> id > 0).distinct().count() != ids.length) {
             throw new IllegalArgumentException("the list has a duplicate or invalid node id: " + key + "=" + of(ids)
-                    + "; name each node once, ids begin at 1");
+                    + "; list each node only once; ids begin at 1");
         }
         return ids.clone();
     }

@@ -79,9 +79,9 @@ final class CommandBytes {
             LOG.log(
                     Level.WARNING,
                     "a command could not be read, and was rejected: index=" + index
-                            + "; if other nodes run a newer build that can read the command,"
-                            + " then Codecs.needing does not declare a version for this command. The state of"
-                            + " this node then differs from theirs: replace the data of this node",
+                            + "; check whether other nodes run a newer build that can read the command."
+                            + " If so, the state of this node now differs from theirs: replace the data of this"
+                            + " node. The cause is then that Codecs.needing declares no version for this command",
                     cause);
         }
     }

@@ -229,7 +229,8 @@ class NodeConfigTest {
         assertThatThrownBy(() -> with("data.dir", path))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("not a plain path: data.dir=" + path)
-                .hasMessageContaining(". Write " + asItStands + " if an earlier start");
+                .hasMessageEndingWith(
+                        ". If an earlier start already created a folder with exactly this name, write " + asItStands);
         assertThat(with("data.dir", asItStands).dataDirectory().toAbsolutePath().normalize())
                 .isEqualTo(Path.of(path).toAbsolutePath());
         final NodeConfig config = NodeConfig.builder()

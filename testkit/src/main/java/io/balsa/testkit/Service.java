@@ -55,7 +55,7 @@ record Service<C, Q, R>(
                 : encoded;
     }
 
-    /** Returns the command version that must be active for a command. Until then, all nodes reject the command. */
+    /** Returns the command version that must be active for a command. All nodes reject the command until that version is active. */
     int neededVersion(final C command) {
         return isTyped ? codecs.neededVersion().applyAsInt(command) : 0;
     }

@@ -44,7 +44,7 @@ public record HistoryRecord(
     public enum Kind {
         /** A run: loads, failovers, benchmarks. */
         RUN,
-        /** Forks that were saved as a baseline or compared with one. */
+        /** Forks that were saved as a baseline or compared with a baseline. */
         BASELINE,
         /** Forks of one arm of a comparison. */
         COMPARISON

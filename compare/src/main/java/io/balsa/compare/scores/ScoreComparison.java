@@ -70,7 +70,7 @@ public final class ScoreComparison {
         }
         final StringBuilder text = new StringBuilder(TextTables.render(table));
         if (!others.isEmpty()) {
-            text.append("\nNot compared, because only one file has them in this unit: ")
+            text.append("\nNot compared (missing in one file, or measured in different units): ")
                     .append(others.stream().map(this::nameOf).collect(Collectors.joining(", ")));
         }
         final List<String> jdks = pairs.stream()
@@ -87,8 +87,8 @@ public final class ScoreComparison {
                     + " next.");
         }
         return text.append("\n"
-                        + "This is not a verdict. The files were measured one after the other, and the speed of a"
-                        + " machine can change more between two runs than the speed of the code.")
+                        + "This is not a verdict. The files were measured one after the other. A change in the"
+                        + " machine's speed between the two runs can outweigh a change in the code.")
                 .append("\nFor a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar\n")
                 .toString();
     }

@@ -42,7 +42,8 @@ class ScoreComparisonTest {
         final Path now = Files.writeString(folder.resolve("now.json"), joined(Files.readString(then), other));
 
         assertThat(ScoreComparison.read(then, now).render())
-                .contains("Not compared, because only one file has them in this unit: Parser.print{size=8} avgt\n");
+                .contains("Not compared (missing in one file, or measured in different units):"
+                        + " Parser.print{size=8} avgt\n");
     }
 
     @Test

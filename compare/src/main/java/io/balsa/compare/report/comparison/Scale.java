@@ -35,7 +35,7 @@ public record Scale(double low, double high, boolean logarithmic) {
         return new Scale(-reach, reach, false);
     }
 
-    /** Returns the position of a value, from 0 to 1. A value outside the axis is placed at its end. */
+    /** Returns the position of a value, from 0 to 1. A value outside the axis is placed at the nearer end. */
     public double at(final double value) {
         final double share = logarithmic
                 ? Math.log(Math.max(value, low) / low) / Math.log(high / low)
