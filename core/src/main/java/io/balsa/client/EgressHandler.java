@@ -38,10 +38,10 @@ public interface EgressHandler {
     void onReply(long connectionId, long correlationId, int status, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Called when the leader has changed.
+     * Called when the leader has changed. Also called if this node has lost and regained its leadership since the last call.
      *
      * @param leaderId id of the leader, 0 if unknown
-     * @param self whether this node is the leader; true even if it lost its leadership and regained it since the last call
+     * @param self whether this node is the leader now
      */
     void onLeaderChanged(int leaderId, boolean self);
 }

@@ -14,7 +14,7 @@ public interface EventHandler {
     /**
      * Receives an event of the current session.
      *
-     * @param number number of the event in the session, from 1
+     * @param number number of the event in the session; the first event has number 1
      */
     void onEvent(long number, DirectBuffer buffer, int offset, int length);
 

@@ -72,7 +72,7 @@ final class PeerReads {
     /**
      * Answers the reads that were confirmed, by a quorum or by all other voters.
      *
-     * <p>A removed member gets no answer. It receives no more entries, so a confirmed read might wait forever for its index. Each answer
+     * <p>A removed member gets no answer. It receives no more entries, so it might never reach the index of a confirmed read. Each answer
      * would also make the member believe that it still has a leader.
      */
     boolean drain(

@@ -8,7 +8,8 @@ import java.nio.MappedByteBuffer;
 import org.agrona.BufferUtil;
 
 /**
- * An 8-byte word of a file that is changed by a store into mapped memory. This needs no system call and does not wait for the file system.
+ * An 8-byte word in a memory-mapped file. A change of the word is a store to memory, so it needs no system call and does not wait for the
+ * file system.
  *
  * <p>The store is a single instruction, so the process cannot end in the middle of it. The kernel writes the changed page to disk later, or
  * with the next sync of the file. The store fails only if the kernel has dropped the page and cannot read it again from a broken device.
@@ -19,7 +20,7 @@ final class MappedWord implements DiskWord {
 
     private final ByteBuffer bytes;
 
-    /** Creates a word for 8 mapped and aligned bytes of a file. */
+    /** Creates a word from a buffer that maps 8 aligned bytes of a file. */
     MappedWord(final MappedByteBuffer bytes) {
         this.bytes = bytes;
     }

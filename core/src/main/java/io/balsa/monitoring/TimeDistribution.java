@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 
 /**
- * An immutable histogram of durations. The limits of the buckets are 10, 20, 50, 100 µs and so on, up to 10 s. The last bucket has no
+ * An immutable histogram of durations. The limits of the buckets are 10, 20, 50, 100 µs and so on, up to 10 s. The last bucket has no upper
  * limit.
  *
  * <p>Threading: immutable.

@@ -6,8 +6,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Makes a node without data wait before it starts its first election. This gives members that joined the cluster later some time to
- * connect.
+ * Makes a node without data wait before it starts its first election. The delay allows the later members to connect. A later member is a
+ * member that is not one of the initial members.
  *
  * <p>A node without data may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its initial
  * members lose their disks. They could elect a leader among themselves, and start again without the data. The first message from a later
@@ -15,15 +15,16 @@ import java.util.function.Supplier;
  * its settings, or because they introduce themselves.
  *
  * <p>The delay has a time limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member
- * has reported a committed origin (the random number that identifies a log), this node never starts the first election. In that case, this
- * node has lost its disk or has started late, so it waits for the leader of that log. It can still vote for other nodes.
+ * has reported that its log has committed entries, this node never starts the first election. In that case, this node has lost its disk or
+ * has started late, so it waits for the leader of that log. It can still vote for other nodes.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class FirstElection {
     /**
-     * Maximum delay in milliseconds, unless an election timeout is longer. A running member may need four seconds to reconnect to this
-     * node. In that time, it notices that its connection is dead, lets one connection attempt time out, and connects again.
+     * Maximum delay in milliseconds. If the election timeout is longer, it is the maximum instead. A running member may need four seconds
+     * to reconnect to this node. In that time, the member notices that its connection is dead, lets one connection attempt time out, and
+     * connects again.
      */
     static final int MAX_WAIT_MS = 4_500;
 

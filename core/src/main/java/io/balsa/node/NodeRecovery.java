@@ -97,7 +97,7 @@ final class NodeRecovery implements AutoCloseable {
                             config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
                     log.baseIndex());
             snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
-            // This origin describes the log before the snapshot may replace it, so the node cannot use it afterwards.
+            // This origin is only for the check. It is not kept, because the snapshot may replace the log below.
             discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
             peerIndexes = directory.openPeerIndexes();
             final NodeRecovery recovery = new NodeRecovery(config, directory, hardState, snapshots, log, peerIndexes);
@@ -161,8 +161,9 @@ final class NodeRecovery implements AutoCloseable {
 
     /**
      * Returns the highest index that this node knows to be committed, 0 for none. The result is the stored index of the last committed
-     * membership entry, unless that index cannot be trusted. It cannot be trusted if the log was damaged or replaced by an older copy. The
-     * same holds if the log and the index's file were copied at different times. The log may then have an uncommitted entry at this index.
+     * membership entry, unless that index cannot be trusted. It cannot be trusted if the log was damaged or replaced by an older copy. It
+     * also cannot be trusted if the log and the file that stores the index were copied at different times. The log may then have an
+     * uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -177,7 +178,7 @@ final class NodeRecovery implements AutoCloseable {
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
     }
 
-    /** Passes the index of each membership entry after the newest snapshot to the consumer, in order. The node must apply these entries. */
+    /** Gives the consumer the indexes of the membership entries after the newest snapshot, in order. The node must apply these entries. */
     void forEachMembershipEntry(final LongConsumer consumer) {
         if (holdsRecoveredEntries()) {
             log.recoveredEntries().forEachMembershipEntry(index -> {

@@ -150,8 +150,7 @@ final class StateComparison implements StateHashHandler {
     }
 
     /**
-     * Writes into a status reply the number of members with a different state, and where the earliest difference began; see
-     * {@link StateDifference}.
+     * Adds the {@link StateDifference} to a status reply: how many members have a different state, and where the earliest difference began.
      */
     void fill(final StatusReplyEncoder reply) {
         int count = 0;

@@ -54,7 +54,7 @@ public final class BranchProfiler {
         final String count = forks + (forks == 1 ? " fork" : " forks");
         progress.accept(String.format(
                 Locale.ROOT,
-                "profiling %s, %s, %s of each, about %.0f s",
+                "profiling %s, %s, %s of each build; this takes about %.0f s",
                 plan.key(),
                 event.word(),
                 count,

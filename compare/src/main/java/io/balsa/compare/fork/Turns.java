@@ -64,7 +64,7 @@ final class Turns implements AutoCloseable {
     /**
      * Returns the JVM flag that connects a fork with this object.
      *
-     * @param number number of the fork, from 0
+     * @param number zero-based number of the fork
      */
     String seat(final int number) {
         return "-D" + TurnProfiler.SEAT + "=" + server.getLocalPort() + ":" + number;

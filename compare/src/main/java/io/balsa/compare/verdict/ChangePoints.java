@@ -6,8 +6,8 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Finds the points at which a series of values moves to a new level. A level is a typical value that lasts for some time. The series are
- * the warm-up times of a fork, and the results of successive commits.
+ * Finds the points at which a series of values moves to a new level. A level is a typical value that lasts for some time. Examples of a
+ * series are the warm-up times of a fork and the results of successive commits.
  *
  * <p>The method is optimal partitioning (Jackson et al. 2005). It cuts the series into segments so that the total cost is lowest. Each cut adds
  * a penalty to the cost. The PELT algorithm (Killick, Fearnhead, Eckley 2012) would find the same result, but it is faster only for long
@@ -15,8 +15,8 @@ import org.apache.commons.statistics.descriptive.Median;
  *
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
  * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
- * needs {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because a move to a new level hardly
- * affects these steps.
+ * needs {@value #SHORTEST} values. The noise is estimated from the median step (the difference between neighbouring values). A move to a
+ * new level changes only one step, so it hardly affects this median.
  */
 public final class ChangePoints {
     /** Minimum number of values in a segment. */
@@ -36,7 +36,7 @@ public final class ChangePoints {
     /**
      * Finds the changes.
      *
-     * @param series values in order of time; use logarithms for positive values that vary by factors
+     * @param series values in order of time; pass their logarithms if the values are positive and their ratios matter
      * @return the index of the first value of each new level, ascending; empty if the level never changes
      */
     public static List<Integer> of(final double[] series) {
@@ -88,8 +88,8 @@ public final class ChangePoints {
     }
 
     /**
-     * Returns the cost of each segment that begins at {@code start}. The index in the result is the length of the segment. The cost is the sum
-     * of the distances to the segment's median.
+     * Returns the cost of each segment that begins at {@code start}. Element n of the result belongs to the segment of length n. The cost
+     * is the sum of the distances to the segment's median.
      */
     private static double[] distances(final double[] series, final int start) {
         final int most = series.length - start;

@@ -6,8 +6,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Iterates over the changes of a store, oldest first.
  *
- * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
- * the next {@link #seek}.
+ * <p>Usage: {@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is
+ * invalid until the next {@link #seek}.
  *
  * <p>Threading: the store's thread.
  */

@@ -95,7 +95,7 @@ final class ClusterMembers {
     }
 
     /**
-     * Adds a running node, first as a learner, then as a voter when it has caught up. There is no time limit for catching up. The node must
+     * Adds a running node as a learner, and makes it a voter when it has caught up. There is no time limit for catching up. The node must
      * catch up first, because a voter without the log could prevent the other members from committing entries.
      *
      * @throws ClusterException when the node does not answer at any of the addresses
@@ -145,7 +145,7 @@ final class ClusterMembers {
         final int full = leader.voterCount() - leader.witnessCount();
         if (full <= leader.witnessCount() + 1) {
             throw new ClusterException("a cluster needs more full nodes than witnesses: full nodes=" + full
-                    + ", witnesses with the new one=" + (leader.witnessCount() + 1)
+                    + ", witnesses including the new node=" + (leader.witnessCount() + 1)
                     + "; add a full node first, or remove a witness");
         }
     }
@@ -203,7 +203,7 @@ final class ClusterMembers {
                 + addresses + ", nodes found="
                 + survey.reports().stream().map(StatusReport::nodeId).toList()
                 + (survey.problems().isEmpty() ? "" : ", problems=" + survey.problems())
-                + "; start the node, and give its client address together with that of another node");
+                + "; start the node, then give two client addresses: one of this node and one of another node");
     }
 
     /** Asks all nodes for their status. */

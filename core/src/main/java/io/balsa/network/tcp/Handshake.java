@@ -93,8 +93,7 @@ final class Handshake {
     }
 
     ByteBuffer introduction(final int targetId) {
-        final Announcement own =
-                Objects.requireNonNull(announcement, "only a node with an announcement introduces itself");
+        final Announcement own = Objects.requireNonNull(announcement, "call announce() before introduction()");
         message.setMemory(0, MAX_LENGTH, (byte) 0);
         new IntroductionEncoder()
                 .wrapAndApplyHeader(message, PeerMessage.HEADER_OFFSET, header)

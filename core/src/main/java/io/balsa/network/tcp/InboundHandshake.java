@@ -92,7 +92,7 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     /**
      * Ends the handshake if it takes too long. Returns 1 if it has ended the handshake, otherwise 0.
      *
-     * @param isInTheWay whether other connections may be waiting for this object; the time limit is then shorter
+     * @param isInTheWay whether other connections may be waiting for a free handshake object; the time limit is then shorter
      */
     int doWork(final long nowNs, final boolean isInTheWay) {
         if (isFree()) {

@@ -105,7 +105,7 @@ class LocalClusterTest {
         assertThat(printed("add")).contains("node 2 votes: voters=(1 2)");
         assertThat(printed("add --witness")).contains("node 3 votes as a witness: voters=(1 2 3) witnesses=(3)");
         assertThat(cluster("add --witness")).isEqualTo(1);
-        assertThat(errors.toString()).contains("full nodes=2, witnesses with the new one=2");
+        assertThat(errors.toString()).contains("full nodes=2, witnesses including the new node=2");
         printed("stop");
 
         assertThat(printed("start")).contains("leads after");
