@@ -13,9 +13,9 @@ import org.agrona.concurrent.NanoClock;
  * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. A node
  * chooses the smallest step for which the time between two hashes is at least {@link #REST_FACTOR} times the duration of one hash.
  *
- * <p>A node also takes a hash at each checkpoint whose number is divisible by a higher power of two than any earlier number. Examples are
- * the checkpoints 1, 2, 4 and 8. These extra hashes show that the state is growing, long before one hash takes as long as an election
- * timeout. If two hashes in a row take longer than a limit, the node takes no more hashes.
+ * <p>A node also takes a hash when it first reaches a multiple of a new, higher power of two. For example, a new node takes hashes at the
+ * checkpoints 1, 2, 4 and 8. These extra hashes show that the state is growing, long before one hash takes as long as an election timeout.
+ * If two hashes in a row take longer than a limit, the node takes no more hashes.
  *
  * <p>Threading: the apply thread.
  */
@@ -103,7 +103,7 @@ final class HashPace {
                             + " because stateHash would block the node for too long: expectedMs="
                             + TimeUnit.NANOSECONDS.toMillis(expectedNs)
                             + ", state.compare.pause.ms=" + TimeUnit.NANOSECONDS.toMillis(limitNs)
-                            + "; implement quickHash, or raise the setting");
+                            + "; implement quickHash, or raise state.compare.pause.ms");
         }
     }
 }

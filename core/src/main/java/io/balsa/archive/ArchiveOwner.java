@@ -17,7 +17,7 @@ public record ArchiveOwner(long clusterId, long origin, String stateMachine) {
                 stateMachine.substring(0, Math.min(stateMachine.length(), ArchiveHeadEncoder.stateMachineLength()));
     }
 
-    /** Returns whether the two owners are known to identify different logs. */
+    /** Returns whether this owner and {@code other} identify different logs. Origins are compared only if both are known. */
     public boolean differsFrom(final ArchiveOwner other) {
         return clusterId != other.clusterId || (origin != 0 && other.origin != 0 && origin != other.origin);
     }

@@ -60,7 +60,8 @@ public final class KvCompare {
     public static KvCompare number(
             final KvRange range, final Property property, final Relation relation, final long expected) {
         if (property == Property.VALUE) {
-            throw new IllegalArgumentException("a value is not a number: property=" + property + "; use value()");
+            throw new IllegalArgumentException(
+                    "the property is not numeric: property=" + property + "; use KvCompare.value() instead");
         }
         return new KvCompare(range, property, relation, expected, NONE);
     }

@@ -62,8 +62,8 @@ final class KvItemLayout {
     static final int DESCENDING = 0x80;
 
     /**
-     * Total length of a read's options. Each option has eight bytes. The options are the record limit, four revision bounds, and a start
-     * offset within the value. Only a read of a single key uses this offset.
+     * Total length of a read's options. Each option has eight bytes. The options are the record limit, four revision bounds, and the offset
+     * at which to start reading a value. Only a read of a single key uses this offset.
      */
     static final int READ_OPTIONS_LENGTH = 48;
 

@@ -47,8 +47,8 @@ final class KvReads {
     }
 
     /**
-     * Executes a read of the state in the middle of a transaction. The read sees only the first {@code changeCount} changes of the
-     * requested revision. All changes of that revision must be in the history.
+     * Reads the store as it was in the middle of a transaction. The read sees only the first {@code changeCount} changes of the requested
+     * revision. All changes of that revision must be in the history.
      */
     void runInside(final KvItem read, final long changeCount, final KvResultWriter results) {
         store.showInside(cursor, read.number(), changeCount);

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  *     bounds; 0 if the read continues an earlier read
  * @param hasMore whether records were omitted because of the read's limit
  * @param isCut whether the response had no space for all records. To get the remaining records, send another read that starts after the
- *     last returned key, see {@link KvRead}. For the result of a transaction, use {@link KvClient#complete}
+ *     last returned key, see {@link KvRead}. If this result is part of a transaction, get them with {@link KvClient#complete} instead
  * @param records the records that were read; for a put or a delete, the previous records if they were requested
  */
 public record KvRecords(long revision, long count, boolean hasMore, boolean isCut, List<KvRecord> records)

@@ -65,7 +65,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvRequestLayout.REVISIONS_SINCE;
     }
 
-    /** {@inheritDoc} The store adds one step to each lease, because a command's timestamp can be one step behind. */
+    /** {@inheritDoc} The store extends each lease by this time, because a command's timestamp can be this far behind the leader's clock. */
     @Override
     public int timeStepMs() {
         return KvLeases.TIME_STEP_MS;
@@ -238,8 +238,8 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * Sets how far a watch on this node may lag, in bytes of changes. The store keeps this many bytes of compacted changes in memory, so a
-     * compaction does not end a watch that lags less. A leader whose store is full discards these changes. The default is 0. Any thread may
-     * call this.
+     * watch with a smaller lag continues after a compaction. A leader whose store is full discards these changes. The default is 0. Any
+     * thread may call this.
      */
     public void allowWatchLag(final long bytes) {
         watchLagBytes = bytes;

@@ -57,8 +57,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns a transport that sends the origin (random id) of this node's log before any other message. Nodes from a separate start of the
-     * cluster get only the origin.
+     * Returns a transport that sends the origin (random id) of this node's log before any other message. If a peer's log comes from a
+     * separate start of the cluster, the transport sends only the origin to that peer.
      */
     public Transport guard(final Transport transport, final int groupId) {
         return new OriginTransport(transport, groupId, own, this);
@@ -124,8 +124,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether a member and this node have the same committed origin (the log's random id). If so, their logs are permanently copies
-     * of the same log.
+     * Returns whether a member and this node have the same committed origin (the log's random id). If so, both have copies of the same log,
+     * and this can no longer change.
      */
     public boolean sharesCommittedOrigin(final int memberId) {
         return own.isCommitted() && committedOriginOf(memberId).number() == own.committedNumber();
@@ -228,10 +228,10 @@ public final class PeerOrigins implements OriginRules {
                             + " node="
                             + nodeId
                             + ", origin=" + own.get() + ", peer=" + peer.peerId() + ", its origin=" + peer.origin()
-                            + ". To keep the data of a majority, first stop all other nodes, and then empty their data"
-                            + " directories. To keep the data of a minority, do not empty any directory, or no leader"
-                            + " can be elected. Instead, put back the old directories of the majority, or restore a"
-                            + " backup");
+                            + ". To keep the data of a majority, first stop all nodes that have the other log, and then"
+                            + " empty their data directories. To keep the data of a minority, do not empty any"
+                            + " directory, because no leader could be elected afterwards. Instead, put back the old"
+                            + " directories of the majority, or restore a backup");
         }
     }
 }

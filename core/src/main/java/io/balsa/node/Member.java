@@ -28,14 +28,14 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     /** Checks the values. */
     public Member {
         if (nodeId < 1 || host.isBlank() || !isPort(peerPort) || !isPort(clientPort) || peerPort == clientPort) {
-            throw new IllegalArgumentException("not a member: nodeId=" + nodeId + ", host=" + host + ", peerPort="
+            throw new IllegalArgumentException("invalid member: nodeId=" + nodeId + ", host=" + host + ", peerPort="
                     + peerPort + ", clientPort=" + clientPort + "; the id must be at least 1,"
                     + " and the two ports must differ and be between 1 and "
                     + MAX_PORT);
         }
         if (!isHost(host)) {
             throw new IllegalArgumentException("not a host: nodeId=" + nodeId + ", host=" + host
-                    + "; write a name or an address, and a comma between two members");
+                    + "; write a host name or an IP address. In a list of members, separate the members with commas");
         }
     }
 
@@ -88,7 +88,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         final Matcher parts = HOST_OR_ADDRESS.matcher(text);
         if (!parts.matches() || !isHost(parts.group(1))) {
             throw new IllegalArgumentException("not an address: " + key + "=" + text
-                    + "; write HOST or HOST:PEER_PORT:CLIENT_PORT, and an IPv6 address in brackets");
+                    + "; write HOST or HOST:PEER_PORT:CLIENT_PORT. Put an IPv6 address in brackets");
         }
         if (parts.group(2) != null) {
             return new Member(
@@ -96,7 +96,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         }
         if (portsOf == null) {
             throw new IllegalArgumentException("the ports of this node are not known: " + key + "=" + text
-                    + "; write HOST:PEER_PORT:CLIENT_PORT, because the node is not in the setting members");
+                    + "; the setting \"members\" does not list this node, so write HOST:PEER_PORT:CLIENT_PORT");
         }
         return new Member(nodeId, text, portsOf.peerPort, portsOf.clientPort);
     }

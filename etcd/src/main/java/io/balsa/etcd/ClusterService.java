@@ -43,7 +43,7 @@ final class ClusterService {
     private final EtcdSettings settings;
     private final Executor changes;
 
-    /** @param changes runs changes, which block until they have taken effect */
+    /** @param changes executor for changes to the cluster; each change blocks its thread until it has taken effect */
     ClusterService(
             final RaftNode node,
             final StoreAccess access,
@@ -172,7 +172,8 @@ final class ClusterService {
     private CompletableFuture<MembersResponse> update(final MemberUpdateRequest request) {
         nodeId(request.id());
         throw Status.UNIMPLEMENTED
-                .withDescription("balsa: each node announces its own address; restart it with the setting advertise")
+                .withDescription("balsa: each node announces its own address; to change the address, restart the node"
+                        + " with a new value for the setting \"advertise\"")
                 .asRuntimeException();
     }
 

@@ -3,8 +3,8 @@ package io.balsa.bench.load;
 import java.util.Arrays;
 
 /**
- * Stores when each outstanding command was due and when it was sent. The command's tag is the key. Tags increase by one from
- * 0. Answers may arrive in any order.
+ * Stores when each outstanding command was due and when it was sent. The command's tag is the key. Tags are consecutive numbers that start
+ * at 0. Answers may arrive in any order.
  *
  * <p>The times are kept in a ring. A new tag must wait while an unanswered command still uses its slot. So the size of the ring limits the
  * number of outstanding commands.

@@ -15,7 +15,9 @@ interface Arena {
      */
     TrialRecord measure(Phase phase, int round, Candidate candidate) throws IOException, InterruptedException;
 
-    /** Returns one remark for each disturbance of the trials by the machine. The list is empty if the machine was otherwise idle. */
+    /**
+     * Returns remarks about other activity on the machine that disturbed the trials. The list is empty if the machine was otherwise idle.
+     */
     default List<String> remarks() {
         return List.of();
     }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param order number of the trial in the search, from 1
  * @param phase phase of the search
  * @param round round within the phase, from 1; the trials of a round ran directly after each other
- * @param candidate name of the candidate, or the name of the unchanged profile. A block of the confirmation runs that
- *     profile twice, and adds {@code again} to the name of the second trial
- * @param changes changes to the profile, by the name of the factor
+ * @param candidate name of the candidate, or the name of the unchanged profile. In the confirmation phase, the unchanged profile runs twice
+ *     in each round. The name of one of these two trials ends with {@code again}
+ * @param changes changes to the profile; each key is the name of a factor
  * @param startedAt start time in UTC, ISO 8601
  * @param seconds duration, including the start of the nodes
  * @param figures results; null if the trial failed

@@ -42,7 +42,7 @@ public final class Comparison {
      * @param directory directory for its files
      * @param suite the program that runs the forks
      * @param noise recorded variation between runs of identical code on this machine
-     * @param plan the benchmarks and the time for them
+     * @param plan the benchmarks and how long they run
      */
     public Comparison(
             final ComparisonDirectory directory,
@@ -104,7 +104,10 @@ public final class Comparison {
         return judge(next.record(), session.forks());
     }
 
-    /** Makes a recording: runs two arms with identical code and a slower arm in turns. Only the identical arms are judged. */
+    /**
+     * Makes a recording: runs three arms in turns. Two arms have identical code, and the third is slower. Only the identical arms are
+     * judged.
+     */
     public ComparisonRecord record(final RecordedArms arms, final int blocks, final Progress progress)
             throws IOException, InterruptedException {
         final ForkSession session = session(progress);

@@ -107,7 +107,7 @@ public record Environment(
         }
     }
 
-    /** Returns a copy for another build and other JVM flags. */
+    /** Returns a copy of this environment with another commit and other flags for the benchmark JVM. */
     public Environment of(final String otherCommit, final List<String> jvmArguments, final boolean otherDirty) {
         return new Environment(
                 schemaVersion,

@@ -6,8 +6,8 @@ import java.io.IOException;
 import org.agrona.concurrent.Agent;
 
 /**
- * Deletes all snapshots except the newest, if the disk has no room for the log or for a new snapshot. The log entries before the newest
- * snapshot are then not needed either.
+ * Deletes all snapshots except the newest, if the disk has no room for the log or for a new snapshot. After this deletion, the node no
+ * longer needs the log entries before the newest snapshot.
  *
  * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread calls {@link #doWork}, which may block on disk I/O.
  */

@@ -50,7 +50,7 @@ final class SnapshotEvents {
     static void begins(final int nodeId, final int from, final SnapshotId id, final int firstPart) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} receives a snapshot: from={1}, index={2}, bytes={3}, first missing part={4}",
+                "node {0} starts to receive a snapshot: from={1}, index={2}, bytes={3}, first missing part={4}",
                 nodeId,
                 from,
                 id.index(),
@@ -84,7 +84,7 @@ final class SnapshotEvents {
     static void givenUp(final int nodeId, final SnapshotId id, final String reason) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} stopped receiving a snapshot, and the leader will offer one again: index={1},"
+                "node {0} stopped receiving a snapshot, and the leader will offer a snapshot again: index={1},"
                         + " reason={2}",
                 nodeId,
                 id.index(),
@@ -104,8 +104,8 @@ final class SnapshotEvents {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} sends no snapshot to a member whose release is too old to read it: peer={1},"
-                        + " commandVersion={2}; start that node with the release that the others run, and without"
-                        + " peer.version",
+                        + " commandVersion={2}; start that member with the same release as the other nodes, and"
+                        + " without the setting peer.version",
                 nodeId,
                 peerId,
                 commandVersion);

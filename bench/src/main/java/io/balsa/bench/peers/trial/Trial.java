@@ -32,7 +32,7 @@ public final class Trial {
      * Runs a plan and then exits, even after an error. The explicit exit is needed because the clients of some systems leave threads
      * running.
      *
-     * @param arguments file of the plan, and file for the results
+     * @param arguments two paths: the file that contains the plan, and the file for the results
      */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
@@ -164,7 +164,7 @@ public final class Trial {
         if (figures.load().kills()) {
             return latency == null
                     ? String.valueOf(figures.failure())
-                    : "%s, next command after %,.0f ms"
+                    : "%s, next answer after %,.0f ms"
                             .formatted(
                                     figures.load().killsLeader() ? "leader killed" : "all nodes started again",
                                     latency.maxNs() / NS_PER_MS);

@@ -39,7 +39,7 @@ public final class ComparisonConsole {
                 .forEach(remark -> text.append("REMARK: ").append(remark).append('\n'));
         final Summary summary = Summary.of(comparison);
         text.append('\n').append(summary.standing()).append(": ");
-        if (summary.standing() != Standing.CANNOT_TELL) { // The answer would only repeat CANNOT_TELL.
+        if (summary.standing() != Standing.CANNOT_TELL) { // For CANNOT_TELL, the answer adds nothing.
             text.append(summary.answer().toLowerCase(Locale.ROOT)).append("; ");
         }
         text.append(summary.counts());
