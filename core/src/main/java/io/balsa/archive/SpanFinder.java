@@ -29,7 +29,7 @@ final class SpanFinder implements EntryConsumer {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
 
-    /** The bases of the current span. A base is a snapshot or the empty state, from which entries can be replayed. */
+    /** The bases of the current span. A base is a starting point for replaying entries: a snapshot or the empty state. */
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;

@@ -25,7 +25,7 @@ public final class Refusal {
      * No entry of this leader's term is committed yet. A membership change must wait for that (a later correction to dissertation, 4.1).
      */
     public static final int NO_OWN_TERM_COMMIT = -8;
-    /** The membership is joint; it must end before the next change. */
+    /** The group has a joint membership. The joint phase must end before the next change. */
     public static final int JOINT = -9;
     /** The change asks to end a joint membership, but the membership is not joint. */
     public static final int NOT_JOINT = -10;

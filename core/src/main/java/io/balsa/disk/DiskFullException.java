@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** The device is full, or the user's quota is used up. */
 public final class DiskFullException extends IOException {
-    /** Creates the exception for the case that a check has found too little free space, before any write has failed. */
+    /** Creates the exception when a check finds too little free space. No write has failed yet. */
     DiskFullException(final String message) {
         super(message);
     }

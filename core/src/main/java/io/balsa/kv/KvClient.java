@@ -155,7 +155,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * Returns the entry of a key, or null if the key does not exist.
      *
-     * @throws KvException when the value is larger than a response, and changes faster than its parts can be read
+     * @throws KvException if the value is so large that it must be read in parts, and it changes during every attempt
      */
     public @Nullable KvEntry get(final byte[] key) {
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
@@ -170,7 +170,7 @@ public final class KvClient implements AutoCloseable {
         }
         throw new KvException(
                 KvStatus.MISMATCH,
-                "value changes faster than its parts can be read: attempts=" + MOST_ATTEMPTS
+                "the value kept changing while it was read in parts: attempts=" + MOST_ATTEMPTS
                         + "; write it less often, or raise max.response.bytes so that it fits into one response");
     }
 
@@ -336,7 +336,7 @@ public final class KvClient implements AutoCloseable {
         return KvResponses.revision(commands.apply(KvHistory.limit(HistoryLimits.RECENT)));
     }
 
-    /** Reads all changes of a range that are in the history, oldest first. */
+    /** Reads from the history all changes to a range of keys, oldest first. */
     public void changes(final KvRange range, final Consumer<KvChange> consumer) {
         final KvChangeReader reader = new KvChangeReader(queries);
         KvChanges part;
@@ -388,7 +388,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * Takes a lock, or becomes the leader of an election.
      *
-     * @param name the lock uses the keys that begin with this name and a slash
+     * @param name name of the lock. The keys of the lock begin with this name, followed by a slash
      * @param value what other clients see in {@link #holder}; may be empty
      * @param ttl time after which the lock is released if this process disappears
      * @param maxWait maximum time to wait for other holders

@@ -37,7 +37,7 @@ final class KvLeases {
     /** If the pulse is at least this late, the leases are extended by the time since the previous pulse. */
     private static final long LATE_MS = 500;
     /**
-     * Maximum number of keys that are deleted at once when a lease ends. The other keys are deleted in the next milliseconds. Between two
+     * Maximum number of keys that are deleted at once when a lease ends. The other keys are deleted shortly afterwards. Between two
      * batches, the node answers the other members. Without these breaks, the leader could lose leadership.
      */
     private static final int KEYS_AT_ONCE = 10_000;

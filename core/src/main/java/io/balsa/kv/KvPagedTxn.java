@@ -51,7 +51,7 @@ public final class KvPagedTxn {
     }
 
     /**
-     * Returns a paged read that completes the result of each executed operation (put, delete or read). If a result is already complete, its
+     * Returns one paged read per executed operation (put, delete or read), to complete its result. If a result is already complete, its
      * paged read sends no query.
      */
     public List<KvPagedRead> reads() {

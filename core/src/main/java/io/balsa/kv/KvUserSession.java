@@ -33,10 +33,10 @@ final class KvUserSession {
     }
 
     /**
-     * Returns a function that sends queries with the rights of the user.
+     * Returns a function that sends queries with the rights of the user. If the answering node is behind and does not know the login yet,
+     * the query is repeated as a linearizable query.
      *
-     * @param way sends a query. If the answering node is behind and does not know the login yet, the query is repeated as a linearizable
-     *     query
+     * @param way the function that sends the first attempt of each query
      */
     UnaryOperator<byte[]> reader(final UnaryOperator<byte[]> way) {
         final UnaryOperator<byte[]> newest = through(queries);

@@ -119,7 +119,7 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Locks an existing directory of any node.
      *
-     * @throws StorageException if it is not a data directory, was never completed, is in use or is damaged
+     * @throws StorageException if the directory is not a data directory, is not fully initialized, is in use or is damaged
      */
     public static DataDirectory openExisting(final Disk disk, final Path path, final LogConfig config) {
         final StorageIdentity identity = identityOf(disk, path);
@@ -157,17 +157,17 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Opens the hard state, which the caller closes. */
+    /** Opens the hard state. The caller must close it. */
     public HardStateFile openHardState() {
         return HardStateFile.open(disk, path.resolve(HARD_STATE_FILE), identity);
     }
 
-    /** Opens and recovers the log, which the caller closes. */
+    /** Opens and recovers the log. The caller must close it. */
     public SegmentedLog openLog() {
         return SegmentedLog.open(disk, path.resolve(LOG_DIRECTORY), identity, config);
     }
 
-    /** Opens the file with the log indexes of the other members, which the caller closes. */
+    /** Opens the file with the log indexes of the other members. The caller must close the file. */
     public PeerIndexFile openPeerIndexes() {
         try {
             return PeerIndexFile.open(disk, path.resolve(PEERS_FILE), identity);
@@ -263,7 +263,7 @@ public final class DataDirectory implements AutoCloseable {
      * Repairs a damaged log, which must not be open. Afterwards the node may not vote until it has caught up.
      *
      * @param snapshot newest snapshot in this data directory
-     * @throws StorageException if the log is intact, or if the problem is not damage
+     * @throws StorageException if the log is intact, or if one of its files belongs to another node or version
      */
     public LogRepair.Outcome repairLog(final NewestSnapshot snapshot) {
         try {
@@ -304,7 +304,7 @@ public final class DataDirectory implements AutoCloseable {
             if (!disk.exists(file)) {
                 refuseLeftovers(disk, dataDirectory, file);
                 throw new StorageException("not the data directory of a node: path=" + dataDirectory + ", expected="
-                        + file + ", found=nothing; name the directory that holds node.id");
+                        + file + ", found=nothing; specify the directory that holds node.id");
             }
             final IdentityFile stored = IdentityFile.read(disk, dataDirectory);
             if (!stored.complete()) {
@@ -416,7 +416,7 @@ public final class DataDirectory implements AutoCloseable {
             final String began = text(stored.firstMembers());
             throw new StorageException("the cluster began with other members: path=" + path + ", then=" + began
                     + ", now first.members=" + text(firstMembers) + "; set first.members=" + began
-                    + " on every node, and let others join by a membership change");
+                    + " on every node, and add further nodes with a membership change");
         }
         new IdentityFile(stored.identity(), true, firstMembers, stored.isWitness()).write(disk, path);
     }

@@ -231,7 +231,7 @@ final class LogSegment {
         return Damage.at(file.path(), offset, "entry " + entryIndex, SegmentScan.describe(buffer, offset));
     }
 
-    /** Returns the index of entry offsets, which the appender updates. */
+    /** Returns the lookup table for entry offsets. The appender updates this table. */
     OffsetIndex index() {
         return index;
     }

@@ -65,7 +65,8 @@ final class SegmentLayout {
     }
 
     /**
-     * Returns an upper bound for the index of the entry at {@code offset}. It assumes that the entries in between are empty.
+     * Returns an upper bound for the index of the entry at {@code offset}. The bound assumes that all entries between {@code end} and
+     * {@code offset} have no payload.
      *
      * @param index index of an earlier entry
      * @param end offset at which that earlier entry ends

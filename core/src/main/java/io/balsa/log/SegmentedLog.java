@@ -54,7 +54,7 @@ public final class SegmentedLog implements LogStore {
     /** Created once, so that a truncation allocates nothing: a follower may have to remove entries often. */
     private final Change truncation = this::truncate;
 
-    /** Index of the last entry, stored with release semantics after the entry. So a sync covers all entries up to the value it reads. */
+    /** Index of the last entry. It is set with release semantics after the entry is stored, so a sync that reads it sees the entry. */
     private long lastIndex;
 
     private long lastTerm;
@@ -74,7 +74,7 @@ public final class SegmentedLog implements LogStore {
         ranges = new RangeReader(tail);
     }
 
-    /** Creates the log of a new node with one empty segment. The directory is created if it is missing, otherwise emptied. */
+    /** Creates the log of a new node. The log has one empty segment. Creates the directory, or empties it if it already exists. */
     static void create(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
         EmptyLog.makeLog(disk, directory, identity, config);
     }
@@ -197,8 +197,8 @@ public final class SegmentedLog implements LogStore {
                     || frameLength - EntryFrame.HEADER_LENGTH > EntryFrame.MAX_PAYLOAD_LENGTH
                     || alignedLength > end - from
                     || EntryFrame.index(frames, from) != firstIndex + i) {
-                throw new IllegalArgumentException("not a run of whole frames: firstIndex=" + firstIndex + ", entry="
-                        + i + ", entryCount=" + entryCount + ", frameLength=" + frameLength + ", left="
+                throw new IllegalArgumentException("a frame has a wrong length or index: firstIndex=" + firstIndex
+                        + ", entry=" + i + ", entryCount=" + entryCount + ", frameLength=" + frameLength + ", left="
                         + (end - from));
             }
             final long term = EntryFrame.term(frames, from);
@@ -323,7 +323,7 @@ public final class SegmentedLog implements LogStore {
     public void reset(final long index, final long term) {
         condition.requireUsable();
         if (index < Math.max(1, baseIndex()) || term < 1) {
-            throw new IllegalArgumentException("not the last entry of a snapshot: index=" + index + ", term=" + term
+            throw new IllegalArgumentException("snapshot index or term is too low: index=" + index + ", term=" + term
                     + ", baseIndex=" + baseIndex());
         }
         // Write the active segment before creating the next file: only the last file may be without a header.
@@ -471,7 +471,7 @@ public final class SegmentedLog implements LogStore {
         return LogUsage.of(segments.all(), allocator.isSpareMade(0), open, tail.capacity());
     }
 
-    /** Pins and returns the segment with an entry, or returns null if the entry is no longer in the log. Any thread. */
+    /** Pins and returns the segment that contains an entry. Returns null if the entry is no longer in the log. Any thread. */
     @Nullable
     LogSegment pin(final long index) {
         condition.requireUsable();

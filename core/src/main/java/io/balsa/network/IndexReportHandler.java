@@ -20,8 +20,8 @@ public interface IndexReportHandler {
     void onPeerConnected(int peerId);
 
     /**
-     * Receives the report of a peer. The report describes the peer's own log, and contains the highest index that this
-     * node has ever reported to the peer.
+     * Receives the report of a peer. The report describes the peer's own log. It also contains the highest index that
+     * the peer has ever received from this node.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none
@@ -32,7 +32,7 @@ public interface IndexReportHandler {
     /**
      * Receives the zone of a peer, directly before the peer's index report. Not called for a peer without a zone.
      *
-     * @param zone number of the zone, from 1
+     * @param zone number of the zone, starting at 1
      */
     default void onZone(final int from, final int zone) {}
 }

@@ -97,7 +97,7 @@ class KvClientTest {
 
         assertThatThrownBy(() -> client.get(bytes("a")))
                 .isInstanceOf(KvException.class)
-                .hasMessageContaining("value changes faster than its parts can be read: attempts=100");
+                .hasMessageContaining("the value kept changing while it was read in parts: attempts=100");
     }
 
     @Test

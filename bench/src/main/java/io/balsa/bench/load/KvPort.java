@@ -52,7 +52,8 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
         client.poll();
         while (!client.isConnected()) {
             if (System.nanoTime() - startNs > timeout.toNanos()) {
-                throw new IllegalStateException("no session with the cluster: seconds=" + timeout.toSeconds());
+                throw new IllegalStateException(
+                        "timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds());
             }
             client.poll(POLL_NS);
         }
@@ -116,7 +117,7 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        throw new IllegalStateException("no query was sent: sequence=" + sequence);
+        throw new IllegalStateException("got a query reply, but sent no query: sequence=" + sequence);
     }
 
     @Override

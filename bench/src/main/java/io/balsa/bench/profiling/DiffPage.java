@@ -58,7 +58,8 @@ public final class DiffPage {
 
     private static String changes(final List<StackDiff.Change> changes) {
         if (changes.isEmpty()) {
-            return "<p class=\"empty\">No method's own share of the samples changed.</p>";
+            return "<p class=\"empty\">Every method has about the same share of the samples in both profiles,"
+                    + " not counting its callees.</p>";
         }
         final Table table = new Table("", "<method itself", "A", "B", "B - A");
         for (final StackDiff.Change change : changes) {

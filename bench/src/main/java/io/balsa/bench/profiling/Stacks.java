@@ -37,7 +37,7 @@ public final class Stacks {
                 try {
                     stacks.add(line.substring(0, Math.max(0, blank)), Long.parseLong(line.substring(blank + 1)));
                 } catch (final IllegalArgumentException e) {
-                    throw new IOException("not a stack and its weight: line=" + line, e);
+                    throw new IOException("expected a stack, a space and a weight: line=" + line, e);
                 }
             }
         }
@@ -104,7 +104,7 @@ public final class Stacks {
     }
 
     /**
-     * Writes the stacks to a file, one line each.
+     * Writes the stacks to a file, one stack per line.
      *
      * @throws IOException if the file cannot be written
      */

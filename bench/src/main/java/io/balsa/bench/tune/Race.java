@@ -107,7 +107,8 @@ final class Race {
 
     private static double cost(final Map<String, @Nullable Double> costs, final String name, final double failed) {
         if (!costs.containsKey(name)) {
-            throw new IllegalArgumentException("not in the round: name=" + name + ", round=" + costs.keySet());
+            throw new IllegalArgumentException(
+                    "the round has no result for a candidate: name=" + name + ", round=" + costs.keySet());
         }
         final Double cost = costs.get(name);
         return cost == null ? failed : cost;

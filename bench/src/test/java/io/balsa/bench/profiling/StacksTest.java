@@ -49,6 +49,6 @@ class StacksTest {
     void shouldShowTheLineWhenItIsDamaged(final String line) {
         assertThatThrownBy(() -> Stacks.parse(line + "\n"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("not a stack and its weight: line=" + line);
+                .hasMessage("expected a stack, a space and a weight: line=" + line);
     }
 }

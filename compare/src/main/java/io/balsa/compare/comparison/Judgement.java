@@ -44,7 +44,8 @@ public final class Judgement {
                 .mapToInt(key -> count(forks, key, begun.armB().name()))
                 .min()
                 .orElse(0);
-        return found.cutShort("cut short: forks of each arm=" + fewest + "; the verdicts use these forks only");
+        return found.cutShort("cut short: the comparison was killed before all forks had run (forks per arm=" + fewest
+                + "); the verdicts use only the finished forks");
     }
 
     private static double seconds(final ComparisonRecord begun, final List<ForkRecord> forks) {
@@ -109,7 +110,7 @@ public final class Judgement {
             if (!failed.isEmpty()) {
                 final String cause = failed.get(0).failure();
                 failures.add(failed.size() + (failed.size() == 1 ? " fork" : " forks") + " failed: benchmark=" + key
-                        + ", first of arm " + failed.get(0).arm() + ": "
+                        + "; the first failure was in arm " + failed.get(0).arm() + ": "
                         + (cause == null
                                 ? "an iteration ended without any complete operation; use longer iterations"
                                 : cause));

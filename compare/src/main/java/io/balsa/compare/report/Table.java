@@ -60,7 +60,7 @@ public final class Table {
     /**
      * Returns the name of a column.
      *
-     * @param column number of the column, from 0
+     * @param column zero-based index of the column
      */
     public String columnName(final int column) {
         final String name = columns.get(column);

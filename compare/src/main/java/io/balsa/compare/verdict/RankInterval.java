@@ -9,9 +9,9 @@ final class RankInterval {
     private RankInterval() {}
 
     /**
-     * Returns the index of the interval's lower end in the sorted estimates, from 0.
+     * Returns the zero-based index of the interval's lower end in the sorted estimates.
      *
-     * @param distribution probability of each value of the rank statistic, from 0. The probability of the value 0 must be at most
+     * @param distribution element i is the probability that the rank statistic equals i. Element 0 must be at most
      *     {@code (1 - confidence) / 2}
      */
     static int rank(final double[] distribution, final double confidence) {

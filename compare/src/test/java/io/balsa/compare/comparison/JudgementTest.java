@@ -40,9 +40,11 @@ class JudgementTest {
                 .extracting(Verdict::outcome)
                 .isEqualTo(Outcome.REGRESSED);
         assertThat(found.problems())
-                .containsExactly("cut short: forks of each arm=8; the verdicts use these forks only");
+                .containsExactly("cut short: the comparison was killed before all forks had run (forks per arm=8);"
+                        + " the verdicts use only the finished forks");
         assertThat(Judgement.ofKilled(begun, List.of(), NoiseHistory.NONE).problems())
-                .containsExactly("cut short: forks of each arm=0; the verdicts use these forks only");
+                .containsExactly("cut short: the comparison was killed before all forks had run (forks per arm=0);"
+                        + " the verdicts use only the finished forks");
     }
 
     @Test
@@ -52,7 +54,8 @@ class JudgementTest {
 
         final ComparisonRecord found = judged(Kind.BRANCHES, 8, forks);
 
-        assertThat(found.problems()).containsExactly("1 fork failed: benchmark=Log.append, first of arm B: exit=134");
+        assertThat(found.problems())
+                .containsExactly("1 fork failed: benchmark=Log.append; the first failure was in arm B: exit=134");
         assertThat(found.verdicts())
                 .singleElement()
                 .extracting(Verdict::outcome)

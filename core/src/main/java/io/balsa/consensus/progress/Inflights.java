@@ -1,8 +1,8 @@
 package io.balsa.consensus.progress;
 
 /**
- * The append messages that were sent to a follower and not acknowledged yet. Their number and their bytes are limited. The message that
- * reaches the byte limit may exceed it.
+ * The append messages that were sent to a follower and not acknowledged yet. Their number and their total size are limited. The last
+ * message may take the total size above the limit.
  *
  * <p>Threading: the owner of the core. The ring buffer grows only if necessary, to save memory: a process may run many Raft groups, most of
  * them idle.

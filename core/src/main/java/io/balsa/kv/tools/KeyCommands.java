@@ -134,7 +134,7 @@ final class KeyCommands {
 
     @Command(
             name = "cas",
-            description = "Set the value of a key if the current one is as expected: cas KEY EXPECTED VALUE, "
+            description = "Set the value of a key if a condition is met. Write one of: cas KEY EXPECTED VALUE, "
                     + "cas KEY VALUE --version N, or cas KEY VALUE --absent.")
     static final class Cas extends Write {
         @Parameters(index = "1..*", arity = "1..2", paramLabel = "[EXPECTED] VALUE")

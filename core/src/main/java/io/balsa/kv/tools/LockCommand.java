@@ -90,7 +90,7 @@ final class LockCommand implements Callable<Integer> {
     private int printHolder() {
         if (!program.isEmpty()) {
             throw new IllegalArgumentException(
-                    "--holder runs no program: " + program.get(0) + "; write: lock --holder NAME");
+                    "--holder cannot be combined with a program: " + program.get(0) + "; write: lock --holder NAME");
         }
         return store.with(client -> {
             final KvRecord holder = client.holder(name);

@@ -98,7 +98,7 @@ final class LossList {
             lines.add("  " + range(backup.lastIndex(), backup.highestIndex())
                     + ": these entries existed, but some or all are missing from"
                     + " these directories; if another directory still"
-                    + " exists, name it, too");
+                    + " exists, add it to the command");
         }
         if (backup.nodes().stream().anyMatch(node -> node.isWitness() && node.lastTerm() > backup.lastTerm())) {
             lines.add("  all entries of terms after " + backup.lastTerm()
@@ -107,7 +107,8 @@ final class LossList {
         }
         lines.add(
                 "  after " + backup.highestIndex()
-                        + ": entries that only other nodes had. None is missing if these directories are undamaged and belong to a majority of the voters");
+                        + ": entries that only other nodes had. None of them was committed"
+                        + " if these directories are undamaged and belong to a majority of the voters");
         addEntries(lines);
         addSessions(lines);
         return lines;

@@ -112,8 +112,8 @@ final class HelloJudge {
             return misdirected;
         }
         if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
-            return "nodeId=" + from.targetId() + " rejects an address of nodeId=" + from.nodeId() + ": versions="
-                    + handshake.versions()
+            return "nodeId=" + from.targetId() + " rejects an address of nodeId=" + from.nodeId()
+                    + ", because its own protocol version is too old: versions=" + handshake.versions()
                     + "; start the rejecting node without peer.version, or add the address to its member list";
         }
         return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
@@ -157,8 +157,8 @@ final class HelloJudge {
                     + " to clusterId=" + self.clusterId() + "; check cluster.id and the members list";
         }
         if (targetId != self.nodeId()) {
-            return "another node: node " + from + " expects nodeId=" + targetId + ", this is nodeId=" + self.nodeId()
-                    + "; check the members list";
+            return "connected to the wrong node: node " + from + " expects nodeId=" + targetId + ", this is nodeId="
+                    + self.nodeId() + "; check the members list";
         }
         return null;
     }

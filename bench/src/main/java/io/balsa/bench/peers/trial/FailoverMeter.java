@@ -80,7 +80,8 @@ final class FailoverMeter implements CommandPort.AnswerHandler {
 
     private static LoadFigures figures(final PeerLoad load, final @Nullable Long recoveryNs) {
         if (recoveryNs == null) {
-            final String failure = "no command was answered after the kill: seconds=" + PATIENCE_NS / NS_PER_SECOND;
+            final String failure = "timed out waiting for an answer after the leader was killed: seconds="
+                    + PATIENCE_NS / NS_PER_SECOND;
             return new LoadFigures(load, failure, 0, null, 0, 0, 0, 0, 0, "");
         }
         return LoadFigures.ofRecovery(load, recoveryNs, 0);

@@ -52,7 +52,7 @@ final class MachineFacts {
         facts.add(
                 other < LITTLE
                         ? "no other program ran"
-                        : "other programs took %.0f%% of it".formatted(PERCENT * other));
+                        : "other programs used %.0f%% of the processor time".formatted(PERCENT * other));
         return facts;
     }
 

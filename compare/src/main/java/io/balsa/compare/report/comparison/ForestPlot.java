@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws all effects on a common axis, each with its confidence interval and its margin. The plot is an HTML table with a drawing in the
- * third column. In a table, long names wrap and numbers are aligned, and the page can be printed.
+ * third column. A table is used because it wraps long names, aligns numbers and can be printed.
  */
 final class ForestPlot {
     private static final int ROW = 26;
