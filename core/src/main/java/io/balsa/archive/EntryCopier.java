@@ -127,7 +127,7 @@ final class EntryCopier implements AutoCloseable {
         if (lastSeal != 0 && log.read(lastIndex, lastIndex) != null && log.lastSeal() != lastSeal) {
             // The log and the archive have different entries at this index. A cluster that does not wait for disk syncs
             // can lose committed entries, and then commit different ones.
-            throw folder.foreign("different entry=" + lastIndex);
+            throw folder.foreign("the node's log has a different entry at index=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {
             // Files of the archive were deleted, so old entries are copied again. Reset currentMs, because the archive

@@ -32,7 +32,7 @@ final class RemainingLog {
     private final List<EntryRun> runs;
     private final NewestSnapshot newest;
     /**
-     * The runs that form the log, in order. A run is a sequence of entries without a gap. Each run is used up to the index at which the next run
+     * The runs that form the log, in order. A run is a sequence of entries without a gap. Each run supplies the entries until the next run
      * starts.
      */
     private final List<EntryRun> chain = new ArrayList<>();

@@ -152,7 +152,10 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
             // operating system would still accept clients.
             selector.selectNow();
         } catch (final IOException e) {
-            LOGGER.log(Level.WARNING, "the client port stays open until the node is closed: {0}", e.toString());
+            LOGGER.log(
+                    Level.WARNING,
+                    "closing the client port failed, so it stays open until the node is closed: {0}",
+                    e.toString());
         }
     }
 }

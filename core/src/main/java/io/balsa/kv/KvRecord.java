@@ -41,7 +41,7 @@ public record KvRecord(
                 KvResultLayout.leaseId(buffer, offset));
     }
 
-    /** Returns whether no byte of the value is missing. */
+    /** Returns whether this record contains the whole value. */
     boolean isWhole() {
         return value.length >= valueLength;
     }

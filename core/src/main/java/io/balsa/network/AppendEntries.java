@@ -72,7 +72,7 @@ final class AppendEntries {
             isAnyWithheld |= type == EntryType.WITHHELD;
             frameOffset += EntryFrame.align(frameLength);
         }
-        return frameOffset == end ? null : "bytes follow the last entry";
+        return frameOffset == end ? null : "the message has extra bytes after its last entry";
     }
 
     /** Replaces the frames with copies that have no payloads. The frames must have been checked. */

@@ -106,7 +106,7 @@ public final class PeerDispatcher implements FrameHandler {
     /**
      * Creates the dispatcher of a group whose members exchange log origins, state hashes and addresses.
      *
-     * @param origins decides which messages are about this node's log
+     * @param origins filters out messages that refer to the log of another cluster with the same cluster id
      */
     public PeerDispatcher(
             final Raft raft,

@@ -46,7 +46,7 @@ final class AddressBook {
      * Creates the address book of a node.
      *
      * @param stored announcements that the node stored before its last stop
-     * @param isNeeded returns whether the announcement of a node must not be discarded
+     * @param isNeeded returns whether the announcement of a node must be kept
      */
     AddressBook(final NodeConfig config, final List<Announcement> stored, final IntPredicate isNeeded) {
         this.config = config;
@@ -142,8 +142,8 @@ final class AddressBook {
     }
 
     /**
-     * Adds an announcement that comes directly from the node that it describes. Its address replaces the known address even if its
-     * generation number is lower, because that node may have lost the number with its disk.
+     * Adds an announcement that comes directly from the node that it describes. The announced address replaces the known address even if
+     * the announcement has a lower generation number. The node may have lost its disk, and so forgotten its last number.
      */
     void mergeFirstHand(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());

@@ -15,7 +15,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes the requests to the core and completes
- * their futures. The {@link NodeStatus} shows a change before its future completes, because callers read the status right afterwards.
+ * their futures. A future completes only after the {@link NodeStatus} shows the change, because callers read the status right afterwards.
  *
  * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
  */

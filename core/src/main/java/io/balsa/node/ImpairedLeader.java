@@ -11,9 +11,9 @@ import io.balsa.consensus.membership.Membership;
  * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
  *
- * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. For a
- * preferred leader, the return does not show that the other disks are full, so it soon transfers the leadership again. Each time the
- * leadership returns, the node waits longer before the next transfer.
+ * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
+ * leader cannot conclude that the other disks are full too. Its first wait is therefore short. Each time the leadership returns, the node
+ * waits longer before the next transfer.
  *
  * <p>Threading: the consensus duty cycle.
  */

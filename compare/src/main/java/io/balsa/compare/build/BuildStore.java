@@ -189,8 +189,8 @@ public final class BuildStore {
      * wrote can change, even if it has a release version.
      */
     private static boolean isRelease(final Path jar) throws IOException {
-        final Path origins =
-                jar.resolveSibling("_remote.repositories"); // Has NAME>REPOSITORY=; mvn install writes NAME>= there.
+        // This file has the line "NAME>REPOSITORY=" for a downloaded jar, and "NAME>=" for a jar from mvn install.
+        final Path origins = jar.resolveSibling("_remote.repositories");
         if (!Files.exists(origins) || jar.toString().contains("SNAPSHOT")) {
             return false;
         }

@@ -56,7 +56,7 @@ public record Suite(Path home, Path jar, Environment environment) {
                     .getLocation()
                     .toURI());
             if (!Files.isRegularFile(jar)) {
-                throw new IOException("this program does not run from a jar, which forks need: classes=" + jar);
+                throw new IOException("run this program from a jar, because its forks need that jar: classes=" + jar);
             }
             return jar;
         } catch (final URISyntaxException e) {

@@ -41,7 +41,7 @@ public final class ForkHelpers {
         final String file = type.getName().replace('.', '/') + ".class";
         try (InputStream bytes = type.getResourceAsStream("/" + file)) {
             if (bytes == null) {
-                throw new IOException("this program is incomplete: missing=" + file);
+                throw new IOException("a class file of this program was not found: missing=" + file);
             }
             out.putNextEntry(new JarEntry(file));
             bytes.transferTo(out);

@@ -28,15 +28,15 @@ import org.openjdk.jmh.results.ScalarResult;
  * It is omitted if the kernel does not report it. Steal is processor time that the host of a virtual machine did not provide.
  *
  * <p>The profiler also counts how often the benchmark's threads sleep. This count is useful because it depends on the code alone, not
- * on the machine. If a benchmark normally never sleeps, the count reveals one sleep in a thousand operations. The mean time would not show
- * that.
+ * on the machine. If a benchmark normally never sleeps, the count reveals even a single sleep in a thousand operations. The mean time would
+ * not show that.
  *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */
 public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: processor time per operation in ns. */
     public static final String CPU = "cpu";
-    /** Name of the result: time per operation in ns in which threads were ready to run but had no processor. */
+    /** Name of the result: how long runnable threads waited for a processor, in ns per operation. */
     public static final String QUEUED = "queued";
     /** Name of the result: share of the time in which some thread of the machine waited for a processor. */
     public static final String CPU_PRESSURE = "cpuPressure";

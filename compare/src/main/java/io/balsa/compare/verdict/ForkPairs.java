@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Pairs of forks. The two forks of a pair ran the same benchmark in the same block, one for each arm.
+ * Pairs of forks. A pair has one fork of each arm. Both forks ran the same benchmark in the same block.
  *
  * @param key name of the benchmark, with its parameters
  * @param armA forks of the reference arm, in the order of the blocks
@@ -82,9 +82,9 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     }
 
     /**
-     * Returns the logarithm of the ratio B / A for each pair. For a time, the result is the median over the rounds of the pair. In a round,
-     * each of the two forks runs one iteration. These two iterations run directly one after the other, so a disturbance usually affects
-     * both.
+     * Returns the logarithm of the ratio B / A for each pair. If the quantity is a duration, the result is the median over the rounds of
+     * the pair. In a round, each of the two forks runs one iteration. These two iterations run directly one after the other, so a
+     * disturbance usually affects both.
      */
     public double[] logRatios(final Quantity quantity) {
         return IntStream.range(0, armA.size())

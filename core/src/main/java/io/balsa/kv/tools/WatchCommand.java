@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "watch",
         description =
-                "Print changes as they happen, until you press Ctrl-C: revision, put or delete, key, value; separated"
-                        + " by tabs. A line break in a key or value is shown as \\n.")
+                "Print changes as they happen, until you press Ctrl-C. Each line has these fields, separated by tabs:"
+                        + " the revision, 'put' or 'delete', the key, and the value."
+                        + " A line break in a key or value is shown as \\n.")
 final class WatchCommand implements Callable<Integer> {
     @Mixin
     private final StoreOption store;

@@ -43,7 +43,8 @@ final class JraftClient extends CallbackClient {
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
-        throw new IllegalStateException("there is no leader: seconds=" + PeerSetup.CONNECT_TIMEOUT.toSeconds());
+        throw new IllegalStateException(
+                "no leader was found within the timeout: seconds=" + PeerSetup.CONNECT_TIMEOUT.toSeconds());
     }
 
     private boolean isLeaderKnown(final RouteTable routes) {
