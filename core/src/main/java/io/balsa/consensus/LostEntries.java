@@ -61,6 +61,8 @@ final class LostEntries {
     private boolean isRequestOwed;
     /** Last index of a loss that is not reported to the caller yet. The value is 0 if there is no such loss. */
     private long unreportedIndex;
+    /** Highest index of a loss that was passed to {@link #onRecalled}. */
+    private long recalledIndex;
     /** Highest commit index that another member has reported since this node started. */
     private long committedElsewhereIndex;
 
@@ -101,6 +103,18 @@ final class LostEntries {
         voteFromIndex = index;
         unreportedIndex = index;
         return true;
+    }
+
+    /**
+     * Like {@link #onReported}, for a report that members repeat. The index may belong to another start of the cluster, and the
+     * confirmation of the leader has then lowered it. A repeated report must not raise it again.
+     */
+    boolean onRecalled(final long index) {
+        if (index <= state.lastIndex() || index <= recalledIndex) {
+            return false;
+        }
+        recalledIndex = index;
+        return onReported(index);
     }
 
     void onCommittedElsewhere(final long index) {

@@ -270,7 +270,7 @@ public class Raft {
 
     /** Handles a member's report that this node once had all committed entries up to {@code index}. This node may now lack some. */
     public void onRecalled(final long index) {
-        if (roles.lostEntries().onReported(index) && state.role() != Role.FOLLOWER) {
+        if (roles.lostEntries().onRecalled(index) && state.role() != Role.FOLLOWER) {
             roles.becomeFollower(state.term(), 0);
         }
     }

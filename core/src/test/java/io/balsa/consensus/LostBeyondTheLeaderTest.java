@@ -63,6 +63,21 @@ class LostBeyondTheLeaderTest {
     }
 
     @Test
+    void shouldStillVoteWhenAMemberRepeatsItsReport() {
+        final ScriptedRaft node = node(0);
+        node.raft().onRecalled(60);
+        follow(node, 3, 4);
+        node.raft().onRecalled(60);
+        node.raft().onAppendRequest(2, 3, 3, 3, 3, 1, 4, 0);
+        node.settle();
+        assertThat(node.raft().status().mayVote()).isTrue();
+
+        node.raft().onRecalled(60);
+
+        assertThat(node.raft().status().mayVote()).isTrue();
+    }
+
+    @Test
     void shouldNeverVoteWhenItForgotItsVotes() {
         final ScriptedRaft node = node(RecoveredState.NEVER);
 
