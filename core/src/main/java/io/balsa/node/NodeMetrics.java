@@ -136,7 +136,7 @@ final class NodeMetrics {
         gauge(
                 "balsa_snapshot_failed",
                 "1 if the last snapshot has failed. The event log says why. The log grows until a snapshot succeeds.",
-                () -> status.failedSnapshotIndex() == 0 ? 0 : 1);
+                () -> status.failedSnapshotIndex() > status.snapshotIndex() ? 1 : 0);
         gauge(
                 "balsa_state_memory_free_bytes",
                 "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
