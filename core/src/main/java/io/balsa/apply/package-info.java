@@ -139,7 +139,7 @@
  *   apply thread      ApplyAgent.beginSnapshot: sessions copied, StateMachine.beginSnapshot      awaitRestore: applies nothing
  *                            |  AppliedSnapshot                                                        |
  *                            v                                                                         v
- *   snapshot thread   write: one piece per duty cycle ----> SnapshotWriter ... SnapshotStore ... SnapshotReader ---> restore
+ *   snapshot thread   write: one piece at a time ---------> SnapshotWriter ... SnapshotStore ... SnapshotReader ---> restore
  * </pre>
  *
  * <p>A snapshot contains the sessions and the state at the same index, so commands are still applied exactly once after the snapshot is

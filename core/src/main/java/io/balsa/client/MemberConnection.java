@@ -451,7 +451,7 @@ final class MemberConnection implements AutoCloseable {
         if (isPhaseOver()) {
             final long limitNs = search.connectTimeoutNs(config.connectTimeoutNs());
             search.onLate();
-            fail("connection not established within " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms", nowNs);
+            fail("the node did not answer within " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms", nowNs);
         }
     }
 

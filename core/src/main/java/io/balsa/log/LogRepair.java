@@ -61,7 +61,7 @@ public final class LogRepair {
      *
      * @param lastIndex last index of the log after the repair
      * @param isComplete whether the log still has every entry that the node may have acknowledged
-     * @param mustCatchUpTo index that the node must reach again before it votes
+     * @param mustCatchUpTo the node votes again only after it has every committed entry up to this index
      * @param removedTo directory with copies of all damaged and removed segments
      * @param file first damaged file
      * @param damage description of its damage

@@ -148,8 +148,8 @@ final class NodeEvents {
                 System.Logger.Level.WARNING,
                 "node {0} lacks entries that it once acknowledged: lastIndex={1}, acknowledged={2};"
                         + " its disk was replaced by an older copy, or has lost data."
-                        + " The node does not vote until it has these entries again."
-                        + " To get them, the node and the leader need version 2 of the peer protocol or newer",
+                        + " The node does not vote until it has caught up with the leader."
+                        + " For that, the node and the leader need version 2 of the peer protocol or newer",
                 nodeId,
                 lastIndex,
                 index);
@@ -176,7 +176,7 @@ final class NodeEvents {
     static void caughtUp(final int nodeId, final long index) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} has recovered all entries that it had acknowledged,"
+                "node {0} has recovered all committed entries that it had acknowledged,"
                         + " and is allowed to vote again: index={1}",
                 nodeId,
                 index);

@@ -44,11 +44,12 @@
  * <h2>Full disk</h2>
  *
  * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. New log
- * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}).
+ * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}). When the disk is full, {@code SnapshotKeeper}
+ * deletes the entries and snapshots that the node can do without.
  *
  * <p>The node allocates disk space before it needs it. If a leader has no space for the next log segment, it rejects writes but still
- * answers queries. It also asks another node, which may have space, to become leader. A follower without space ignores appends, and the
- * leader sends them again later. Leader and follower continue automatically when there is space. Until then, the follower rejects reads
+ * answers queries. It also asks another node, which may have space, to become leader. A follower without space discards new entries, and
+ * the leader sends them again later. Leader and follower continue automatically when there is space. Until then, the follower rejects reads
  * that need the missing entries, and clients then ask another node ({@code StrandedReads}).
  *
  * <p>If a majority has no space, a leader with space cannot commit its writes. After some time, the leader transfers leadership to another

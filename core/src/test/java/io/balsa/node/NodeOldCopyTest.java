@@ -82,7 +82,7 @@ class NodeOldCopyTest {
             assertElectsNobody(cluster, 6 - leaderId - copiedId, copiedId);
             cluster.start(leaderId);
             run(cluster, () -> cluster.machine(copiedId).count() == ACKNOWLEDGED && !isMarked(copiedId));
-            assertThat(events.linesWith("has recovered all entries that it had acknowledged"))
+            assertThat(events.linesWith("has recovered all committed entries that it had acknowledged"))
                     .hasSize(1);
             write(cluster, client, MORE);
             run(cluster, () -> cluster.machine(copiedId).count() == MORE);

@@ -31,7 +31,8 @@ final class DataReportText {
                         ? "damaged"
                         : directory.mustCatchUpTo() == 0
                                 ? "none"
-                                : "the node does not vote until it has index " + directory.mustCatchUpTo() + " again"));
+                                : "the node does not vote until it has every committed entry up to index "
+                                        + directory.mustCatchUpTo()));
         lines.add("marker      " + marker(directory.log()));
         lines.add("");
         lines.addAll(snapshots(report.snapshots()));

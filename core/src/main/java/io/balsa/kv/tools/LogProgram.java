@@ -176,7 +176,7 @@ public final class LogProgram {
             description = "Remove damaged entries from the log of a stopped node. Later entries are"
                     + " removed too, unless the newest snapshot covers the damage. Removed data is"
                     + " saved in a separate folder. After its start, the node gets"
-                    + " missing entries from the other nodes, and does not vote until it has them.")
+                    + " missing entries from the other nodes, and does not vote until it has caught up.")
     int repair(
             @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
             @Option(names = "--dry-run", description = "Show what a repair would do, and change nothing.")
@@ -225,8 +225,8 @@ public final class LogProgram {
         return "it gets the missing entries from the other nodes, and does not vote until it has "
                 + (outcome.mustCatchUpTo() == 0
                         ? "every entry that it had before, according to those nodes"
-                        : "index " + outcome.mustCatchUpTo() + " again")
-                + ". An election needs a majority of members whose logs needed no repair."
+                        : "every committed entry up to index " + outcome.mustCatchUpTo())
+                + ". A leader can be elected only if a majority of all members needed no repair."
                 + " Without such a majority, restore a backup";
     }
 

@@ -17,7 +17,8 @@
  * </pre>
  *
  * <p><b>Taking.</b> The members take their snapshots at different indexes. The consensus thread only creates a view of the
- * state, which is cheap. The node keeps all log entries after its oldest snapshot.
+ * state. That is cheap, except for a {@code TypedStateMachine}, whose {@code save} method encodes the whole state on that thread. The node
+ * keeps all log entries after its oldest snapshot.
  *
  * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has already deleted. The follower
  * requests the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.

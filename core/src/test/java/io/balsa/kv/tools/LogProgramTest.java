@@ -247,7 +247,9 @@ class LogProgramTest {
         assertThat(printed(1, "inspect")).contains("scripts/log repair " + data);
         final Map<Path, List<Byte>> before = contents();
         final String planned = printed(0, "repair --dry-run");
-        assertThat(planned).contains("would repair").contains("does not vote until it has index 40 again");
+        assertThat(planned)
+                .contains("would repair")
+                .contains("does not vote until it has every committed entry up to index 40");
         assertThat(contents()).as("nothing is changed").isEqualTo(before);
 
         final String done = printed(0, "repair");
@@ -256,11 +258,12 @@ class LogProgramTest {
                 .contains("repaired: file=" + segment(2))
                 .contains(data.resolve("log").resolve("damaged-1").toString())
                 .contains(
-                        "gets the missing entries from the other nodes, and does not vote until it has index 40 again")
-                .contains("An election needs a majority of members whose logs needed no repair");
+                        "gets the missing entries from the other nodes, and does not vote until it has every committed entry up to index 40")
+                .contains("A leader can be elected only if a majority of all members needed no repair");
         assertThat(indexIn(done)).isEqualTo(indexIn(planned));
         assertThat(printed(0, "verify")).startsWith("sound");
-        assertThat(printed(0, "inspect")).contains("catch-up    the node does not vote until it has index 40 again");
+        assertThat(printed(0, "inspect"))
+                .contains("catch-up    the node does not vote until it has every committed entry up to index 40");
         assertThat(printed(0, "dump").lines()).last().asString().matches(" +" + indexIn(done) + "  .*");
         assertThat(printed(1, "repair")).isEmpty();
         assertThat(errors.toString()).contains("log needs no repair");
