@@ -51,16 +51,15 @@ final class FlameOptions {
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "quick",
-            description = "The profile whose compare.benchmarks, node settings and JVM flags apply: a directory in"
-                    + " profiles/. Default: ${DEFAULT-VALUE}.")
+            description = "The profile to use, a directory in profiles/. It provides the list of benchmarks"
+                    + " (compare.benchmarks), the node settings and the JVM flags. Default: ${DEFAULT-VALUE}.")
     private String profile;
 
     @Option(
             names = "--into",
             paramLabel = "DIR",
-            description =
-                    "Directory of a run or a comparison. The pages are written to its folder flames, and its report"
-                            + " links to them. Default: a new directory in results/flames.")
+            description = "Directory of a run or a comparison. The pages are written to DIR/flames, and the report in"
+                    + " DIR links to them. Default: a new directory in results/flames.")
     private @Nullable Path into;
 
     @Option(names = "--open-dir", description = "Open the directory after all pages are drawn.")
@@ -133,7 +132,8 @@ final class FlameOptions {
     void check() {
         if (into != null && !ComparisonDirectory.isComparison(into) && !Files.isRegularFile(into.resolve("run.json"))) {
             throw new ParameterException(
-                    spec.commandLine(), "--into: neither a run nor a comparison: found=" + into + ", missing=run.json");
+                    spec.commandLine(),
+                    "--into must be the directory of a run or a comparison: found=" + into + ", missing=run.json");
         }
     }
 

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 /** Compares the log with minimal loops that do the same work. */
 @Command(
         name = "log",
-        description = "Compares the log with minimal loops that write the same bytes. Both take turns on the disk of"
-                + " java.io.tmpdir. This takes about two minutes.",
+        description = "Compares the log with minimal loops that write the same bytes. The log and the loops run"
+                + " alternately and write to java.io.tmpdir. The comparison takes about two minutes.",
         mixinStandardHelpOptions = true)
 final class LogCommand implements Callable<Integer> {
     @Option(
@@ -28,7 +28,8 @@ final class LogCommand implements Callable<Integer> {
             names = "--sync-threads",
             paramLabel = "COUNT",
             split = ",",
-            description = "Has no effect, like the node setting sync.threads: one thread always syncs the log.")
+            description = "Has no effect, because the log is always synced by one thread. The node setting"
+                    + " sync.threads has no effect either.")
     private int[] syncThreads = {};
 
     private LogCommand() {}

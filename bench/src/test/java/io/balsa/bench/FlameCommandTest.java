@@ -33,7 +33,7 @@ class FlameCommandTest {
         flame appendd                  | no such benchmark: appendd; similar names: LogAppendBenchmark.append
         flame append --event gpu       | --event: no such event: found=gpu, expected=cpu, wall, alloc, lock
         flame append --seconds 0       | --seconds must be above 0 and at most 3600: found=0.0
-        flame --into none              | --into: neither a run nor a comparison: found=none
+        flame --into none              | --into must be the directory of a run or a comparison: found=none
         diff-flame A B appendd         | no such benchmark: appendd; similar names: LogAppendBenchmark.append
         diff-flame A B Log.a --forks 0 | --forks must be above 0: found=0
         """)

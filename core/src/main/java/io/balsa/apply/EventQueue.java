@@ -47,7 +47,8 @@ final class EventQueue {
     }
 
     /**
-     * Adds a copy of an event, and removes the oldest events until the queue uses at most {@code maxBytes}. The new event always stays.
+     * Adds a copy of an event, and removes the oldest events until the queue uses at most {@code maxBytes}. The new event is never removed,
+     * even if it alone exceeds this limit.
      *
      * @return the number of the event
      */

@@ -71,7 +71,7 @@ final class PendingReply {
         flush();
     }
 
-    /** Reports that a session is open, or stores this reply if the ring is full. */
+    /** Tells the client that its session is open. Stores the reply if the ring is full. */
     void sessionOpened(final long connection, final long correlation, final long session, final int sessionWindow) {
         kind = Kind.SESSION_OPENED;
         connectionId = connection;
@@ -115,9 +115,10 @@ final class PendingReply {
     /** @throws IllegalArgumentException if a response of this length could never be sent */
     static void requireFit(final int maxResponseLength, final EgressRing egress) {
         if (maxResponseLength > egress.maxResponseBytes()) {
-            throw new IllegalArgumentException("maximum response does not fit into the egress ring: maxResponseLength="
-                    + maxResponseLength + ", limit of the ring=" + egress.maxResponseBytes()
-                    + "; raise egress.ring.bytes, or lower max.response.bytes");
+            throw new IllegalArgumentException(
+                    "the egress ring is too small for the longest allowed response: maxResponseLength="
+                            + maxResponseLength + ", limit of the ring=" + egress.maxResponseBytes()
+                            + "; raise egress.ring.bytes, or lower max.response.bytes");
         }
     }
 }

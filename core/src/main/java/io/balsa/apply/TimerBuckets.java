@@ -154,7 +154,7 @@ final class TimerBuckets {
         return sum;
     }
 
-    /** Returns the place that the lowest set bit of {@code bits} stands for in a chunk. */
+    /** Returns the place in {@code chunk} that corresponds to the lowest set bit of {@code bits}. */
     private static int firstPlace(final int chunk, final int bits) {
         return chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(bits);
     }

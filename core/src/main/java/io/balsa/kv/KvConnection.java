@@ -23,7 +23,7 @@ final class KvConnection implements AutoCloseable {
     private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 
     private final AutoCloseable connection;
-    /** One hub for each user, because users may have the rights to read different keys. */
+    /** One hub for each user, because each user may have different read permissions. */
     private final Map<Function<ReadMode, UnaryOperator<byte[]>>, KvWatchHub> hubs = new HashMap<>();
 
     KvConnection(final AutoCloseable connection) {

@@ -130,7 +130,7 @@ public final class KvRequestLayout {
     /** Returns the user of the request and that user's roles, but not the user's password. */
     public static final int OWN_RIGHTS = 29;
 
-    /** Bit in the argument of {@link #SCAN} that omits the values. */
+    /** If this bit is set in the argument of {@link #SCAN}, the response omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
     /** Highest limit that a {@link #SCAN} can have. */
     public static final int SCAN_MAX_LIMIT = Integer.MAX_VALUE;

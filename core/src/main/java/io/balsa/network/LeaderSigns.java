@@ -10,8 +10,8 @@ import io.balsa.consensus.Raft;
  * Tells the core that its leader is alive, even if long messages delay the heartbeats.
  *
  * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. A part of a snapshot does not
- * prove this, because its sender may no longer be the leader. So only a few parts count as a sign of life after each append or heartbeat
- * from the leader. If all parts counted, the node could not start an election until it had the whole snapshot.
+ * prove this, because its sender may no longer be the leader. So after each append or heartbeat from the leader, only the next few parts
+ * count as a sign that the leader is alive. If all parts counted, the node could not start an election until it had the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */

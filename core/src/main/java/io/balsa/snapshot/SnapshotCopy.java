@@ -97,9 +97,9 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Copies a backup into a new data directory as its first snapshot. The copy has the same state as the backup. But the head of the copy
-     * names the new node as its writer and lists the new members. So nodes of the old cluster do not mistake the copy for one of their
-     * snapshots.
+     * Copies a backup into a new data directory, where it becomes the first snapshot. The copy has the same state as the backup. But the
+     * head of the copy names the new node as its writer and lists the new members. So nodes of the old cluster do not mistake the copy for
+     * one of their snapshots.
      *
      * @param dataDirectory data directory of the new node, which must not be running
      * @param owner the new node
@@ -142,7 +142,7 @@ public final class SnapshotCopy {
             // Do not replace the existing file: another process may still be writing it. When that process finishes, it
             // would rename this process's incomplete copy instead of its own.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
-                    + "; delete it unless another copy to this name is still running, or choose another name");
+                    + "; if no other process is still writing this file, delete it; otherwise choose another name");
         }
         boolean made = false;
         boolean done = false;

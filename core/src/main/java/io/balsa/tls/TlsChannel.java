@@ -3,7 +3,7 @@ package io.balsa.tls;
 import java.nio.channels.SelectableChannel;
 
 /**
- * A channel that wraps a channel of another {@code SelectorProvider}, the inner channel. In these comments, "owner" means the code that
+ * A channel that wraps an inner channel, which comes from another {@code SelectorProvider}. In these comments, "owner" means the code that
  * uses the wrapping channel.
  */
 interface TlsChannel {

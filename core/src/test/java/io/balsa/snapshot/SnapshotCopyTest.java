@@ -154,7 +154,7 @@ class SnapshotCopyTest {
         assertThatThrownBy(() -> SnapshotCopy.copy(found, source, BACKUP, bytes -> {}))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("an unfinished copy already exists: file=" + BACKUP)
-                .hasMessageContaining("delete it unless");
+                .hasMessageContaining("if no other process is still writing this file, delete it");
     }
 
     private static SimDisk copyUntilPowerFails(final int at, final Survival survival) {

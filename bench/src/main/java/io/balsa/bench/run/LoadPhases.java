@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  * Runs workloads (loads) on one cluster, one after the other, through one client session.
  *
  * <p>The load runs on its own thread, so that queries to the nodes never delay a command. The calling thread asks the nodes for their
- * resource usage at the start and the end of the measured part. Between these times, it asks the nodes for events. A third thread measures
- * how late sleeping threads of this JVM wake up. Threading: one thread.
+ * resource usage at the start and the end of the measured part. During the measured part, it asks the nodes for events. A third thread
+ * measures the wake-up delay of sleeping threads in this JVM. Threading: one thread.
  */
 public final class LoadPhases implements AutoCloseable {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);

@@ -11,7 +11,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for better settings in three phases. The screening estimates the effect of each change, and the race compares combinations of
+ * Searches for better settings in three phases. The screen estimates the effect of each change, and the race compares combinations of
  * changes. The confirmation compares the winner with the original profile.
  *
  * <p>The result depends only on the seed and the trials. Threading: one thread.

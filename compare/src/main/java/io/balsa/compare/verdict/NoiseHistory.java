@@ -42,7 +42,7 @@ public final class NoiseHistory {
                 List.of());
     }
 
-    /** Returns a copy with the same recordings and with these sessions. The sessions may belong to different commits. */
+    /** Returns a copy that has the given sessions and the same recordings. The sessions may belong to different commits. */
     public NoiseHistory with(final List<Session> known) {
         return new NoiseHistory(recordings, known);
     }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * Creates the folder of a new cluster from a backup, in the layout of {@link ClusterProcesses}.
  *
- * <p>The folder is created under a temporary name, and renamed when it is complete. Otherwise a crash could leave some nodes with
- * the restored state and a majority without it. That majority would elect a leader with an empty store.
+ * <p>The folder is created under a temporary name, and renamed when it is complete. Otherwise, after a crash, a majority of the nodes could
+ * lack the restored state. That majority would elect a leader with an empty store.
  *
  * <p>Threading: stateless; blocks on the disk.
  */

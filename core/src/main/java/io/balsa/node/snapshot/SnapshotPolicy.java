@@ -7,7 +7,7 @@ package io.balsa.node.snapshot;
  * @param everyEntries number of applied entries between two snapshots; 0 for snapshots only on request
  * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached. Each member
  *     uses a different limit, from 50% to 100% of this value. The limit is at least the length of the member's last snapshot
- * @param tailEntries number of entries before the oldest snapshot that the log keeps for followers
+ * @param tailEntries how many entries the log keeps before the index of the oldest snapshot, so that followers can catch up
  * @param segmentBytes length of a log segment in bytes
  * @param leastRoomBytes minimum free room in a log that cannot grow, in bytes; with less room, the log counts as full
  * @param writeBytesPerSecond maximum speed at which a snapshot is written

@@ -28,7 +28,7 @@ public interface PeerSystem {
      * Returns the command that runs a node until it is killed. At its first start, the node has an empty folder, and creates the cluster
      * together with the other nodes.
      *
-     * @param node number of the node, from 0
+     * @param node zero-based number of the node
      */
     List<String> nodeCommand(PeerSetup setup, int node);
 

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a load on a store. Threading: one thread. */
+/** Builds the requests that a load sends to a key-value store. Threading: one thread. */
 final class StoreRequests {
     /** Offset that is added to the number of each key, so that all keys have the same number of digits. */
     private static final int FIRST_NUMBER = 100_000_000;
@@ -78,6 +78,8 @@ final class StoreRequests {
             return null;
         }
         final int found = RangeResponse.parseFrom(answer).getKvsCount();
-        return found == load.count() ? null : "a range is not complete: keys=" + found + ", expected=" + load.count();
+        return found == load.count()
+                ? null
+                : "a range request returned the wrong number of keys: keys=" + found + ", expected=" + load.count();
     }
 }
