@@ -29,10 +29,10 @@ final class CompareOptions {
     @Option(
             names = "--benchmark",
             paramLabel = "KEY",
-            description = "Compare this benchmark instead of the profile's: a name, such as"
+            description = "Compare this benchmark instead of the profile's benchmarks. Give a name, such as"
                     + " 'LogAppendBenchmark.append{payloadLength=256}', or a regular expression for JMH."
-                    + " Parameters that you leave out take all their values. Add @sample at the end to compare"
-                    + " percentiles too. May be given more than once.")
+                    + " If you omit a parameter, the benchmark runs with each value of that parameter. Add @sample"
+                    + " at the end to compare percentiles too. This option may be given more than once.")
     private @Nullable List<String> benchmarks;
 
     @Option(

@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
             "Measures what the profile asks for, and writes tables and an HTML page. A profile can include:"
                     + " measurements of the disk and the network, loads on three nodes, the highest rate that meets a"
                     + " latency objective, kills of the leader, and benchmarks.",
-            "Exit codes: 0 measured; 1 an acknowledged command was lost or applied twice,"
-                    + " or a benchmark allocates although it must not; 3 a part could not be measured,"
+            "Exit codes: 0 success; 1 an acknowledged command was lost or applied twice,"
+                    + " or a benchmark allocates memory although it must not; 3 a part could not be measured,"
                     + " or a load FAILED, for example because it did not reach its fixed rate; 64 usage error."
                     + " The report is always written, except after a usage error."
         },
@@ -69,8 +69,8 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Directory for the nodes' data during the run. Its disk is the one measured. Default: the"
-                    + " directory of --output.")
+            description = "Directory for the nodes' data during the run. The run measures the disk that holds this"
+                    + " directory. Default: the directory of --output.")
     private @Nullable Path dataDirectory;
 
     @Option(
@@ -78,7 +78,7 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "Also run the profile's compare.benchmarks, and save the results as a baseline with this name."
-                            + " Nothing is saved if one of them fails.")
+                            + " Nothing is saved if a benchmark fails.")
     private @Nullable String save;
 
     @Option(
@@ -88,7 +88,7 @@ final class RunCommand implements Callable<Integer> {
                     "Also compare this build with a baseline: both builds run in turns, as in bench ab, with the same"
                             + " exit codes. Exit code 4 means that the baseline was measured on different hardware. If the"
                             + " baseline's build no longer exists and cannot be built again, its saved results are used."
-                            + " Such a comparison finds only large changes.")
+                            + " A comparison with saved results finds only large changes.")
     private @Nullable String baseline;
 
     @Option(
@@ -101,7 +101,7 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--resume",
-            description = "Measure nothing else, and continue the latest comparison of this build with the baseline.")
+            description = "Continue the latest comparison of this build with the baseline. Measure nothing else.")
     private boolean resumes;
 
     @Option(
@@ -162,8 +162,8 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome. If the history is damaged, the result is the more serious of that outcome and the exit code
-     *     for an invalid run
+     * @return the given outcome. If the history is damaged, returns the exit code for an invalid run instead, unless the given
+     *     outcome is more serious
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {
@@ -250,7 +250,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the exit code of a run. The most serious problem decides. */
+    /** Returns the exit code of a run. If there are several problems, the most serious one determines the code. */
     static int exitCode(final RunRecord run) {
         for (final FailoverRecord failover : run.failovers()) {
             if (failover.lost() > 0 || failover.repeated() > 0) {

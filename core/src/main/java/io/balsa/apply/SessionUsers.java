@@ -7,8 +7,8 @@ import java.util.function.LongFunction;
  * The users of sessions and connections.
  *
  * <p>The entry that opens a session may name an owner. The owner is the user name from the client's certificate, or the empty string if the
- * client has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an
- * owner. The commands of a session without an owner reach the state machine without a user.
+ * client has no user. Only connections with the same user may use a session that has an owner. If a session has no owner, any client may
+ * use it, and the state machine gets no user name with its commands.
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *
@@ -26,12 +26,12 @@ public final class SessionUsers {
         this.sessions = sessions;
     }
 
-    /** Sets the function that returns the user of a connection. By default, no connection has one. */
+    /** Sets the function that returns the user of a connection. By default, connections have no user. */
     public void useConnections(final LongFunction<String> userByConnectionId) {
         connections = userByConnectionId;
     }
 
-    /** Returns whether the state machine supports users in any command version, whether or not that version is active. */
+    /** Returns whether at least one command version of the state machine supports users. That version does not have to be active. */
     public boolean areKnown() {
         return since != StateMachine.NO_USERS;
     }

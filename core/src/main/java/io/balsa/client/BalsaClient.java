@@ -9,7 +9,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client for most users. It offers blocking calls from any number of threads, over one session.
+ * The client that most applications should use. It offers blocking calls from any number of threads, over one session.
  *
  * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. The
  * commands of each caller are applied in the order in which that caller submitted them.

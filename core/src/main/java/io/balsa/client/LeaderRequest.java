@@ -152,7 +152,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             return new ClientException(reason);
         }
         return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: request="
-                + name + "; check the members. An earlier attempt may have"
+                + name + "; check the state of the cluster. An earlier attempt may have"
                 + " succeeded, but the leader rejected the retry: " + reason);
     }
 
@@ -162,8 +162,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
         if (inDoubt > 0) {
             return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: "
-                    + circumstances + "; check the members, and repeat the request."
-                    + " A node of an older release closes the connection if it does not know the request");
+                    + circumstances + "; check the state of the cluster, and repeat the request."
+                    + " One possible cause: the leader runs an older release that does not know this request");
         }
         return new NoLeaderException("no leader accepted the request: " + circumstances
                 + "; check that a majority of the nodes is running and that the addresses are correct");

@@ -47,7 +47,7 @@ final class RequestPump implements Runnable, ReplyHandler {
      */
     private final Deque<Request> again = new ArrayDeque<>();
     /**
-     * Commands to send again from the session that was lost most recently. They were offered before the commands in
+     * Commands of the most recently lost session that must be sent again. They were offered before the commands in
      * {@link #again}, so they are sent first.
      */
     private final Deque<Request> returned = new ArrayDeque<>();
@@ -201,8 +201,8 @@ final class RequestPump implements Runnable, ReplyHandler {
                         new IndeterminateOutcomeException("no answer to a command that was sent: timeoutMs="
                                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs())
                                 + "; it may or may not have been applied, and may still be"
-                                + " applied later. Before you repeat it, wait"
-                                + " for the answer to another command, and then read the state"));
+                                + " applied later. To find out whether you must repeat it, send another command,"
+                                + " wait for its answer, and then read the state"));
             case REPLY_EVICTED, RESPONSE_TOO_LARGE ->
                 request.fail(
                         status,
@@ -244,8 +244,8 @@ final class RequestPump implements Runnable, ReplyHandler {
                 request.fail(
                         status,
                         new ResponseLostException(
-                                "response to the query exceeds max.response.bytes of the node, or the memory of this"
-                                        + " process; query less data at a time"));
+                                "the response to the query is larger than the node's max.response.bytes, or does not"
+                                        + " fit into the memory of this process; query less data at a time"));
             case TOO_OLD ->
                 request.fail(status, new StateTooOldException(buffer.getStringWithoutLengthUtf8(offset, length)));
             default -> request.fail(status, new NoLeaderException(client.whyNotSent()));
@@ -256,7 +256,7 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private LeaderDiskFullException diskFull() {
         return new LeaderDiskFullException(
-                "command refused, it was not applied: the disk or the memory of the leader is full,"
+                "the command was refused and not applied: the disk or the memory of the leader is full,"
                         + " the disks of a majority are full, or a required zone is unreachable: leader="
                         + client.leaderAddress()
                         + "; free some disk space or memory, or check the zones. Then send the command again");

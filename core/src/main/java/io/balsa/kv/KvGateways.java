@@ -62,8 +62,8 @@ public final class KvGateways implements AutoCloseable {
      */
     public void start(final RaftNode node, final KvStateMachine store) {
         if (!settings.isEmpty() && node.config().isOn(NodeSetting.WITNESS)) {
-            throw new IllegalArgumentException("a witness has no data for the clients of a gateway: settings="
-                    + settings.values().iterator().next().stringPropertyNames() + "; remove them");
+            throw new IllegalArgumentException("a witness stores no data, so it cannot run a gateway: settings="
+                    + settings.values().iterator().next().stringPropertyNames() + "; remove these settings");
         }
         settings.forEach((gateway, own) -> running.add(gateway.start(node, store, own)));
     }

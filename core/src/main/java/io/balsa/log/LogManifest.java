@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The manifest stores three facts that are not in the segments themselves:
  *
  * <ul>
- *   <li>The start of the log. So one durable write can remove a prefix of any number of files, or replace the log after a snapshot.
+ *   <li>The start of the log. So one durable write can remove any number of the oldest segments, or replace the log after a snapshot.
  *   <li>The last segment that was created. So recovery notices if that segment is missing.
  *   <li>The last entry that a sync has covered. So recovery can distinguish a torn write from damage: only later entries can be torn.
  * </ul>
@@ -66,7 +66,7 @@ final class LogManifest implements AutoCloseable {
     private long durableIndex;
     /** The {@link #durableIndex} that was last written to the file's two slots. */
     private long storedIndex;
-    /** The {@link #firstSegment} that the file's two slots contain. It differs from {@code firstSegment} after a failed write. */
+    /** The value of {@link #firstSegment} that is stored in the file's two slots. The stored value is out of date after a failed write. */
     private long storedFirstSegment;
 
     private final UnsafeBuffer noteSource = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * Long.BYTES));
@@ -103,7 +103,7 @@ final class LogManifest implements AutoCloseable {
      *
      * @param first number of the first segment of the log
      * @param last number of the last existing segment
-     * @param index index of the entry before the first one
+     * @param index index of the entry just before the log's first entry
      * @param term term of that entry
      */
     static LogManifest create(
@@ -198,7 +198,7 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Returns the durable number of the first segment of the log. Files with lower numbers are leftovers, and may be deleted. */
+    /** Returns the number of the log's first segment, as stored on disk. Files with lower numbers are leftovers, and may be deleted. */
     synchronized long firstSegment() {
         return storedFirstSegment;
     }
@@ -249,8 +249,8 @@ final class LogManifest implements AutoCloseable {
     }
 
     /**
-     * Syncs the manifest, so that its record of the last durable entry survives a power cut. One caller at a time. The call does not delay
-     * syncs of the log.
+     * Syncs the manifest, so that its record of the last durable entry survives a power cut. Only one thread may call this at a
+     * time. The call does not delay syncs of the log.
      *
      * @throws IOException if the sync fails, or if the file was deleted or moved. In the second case, the node could still write, but would
      *     not find its data at its next start

@@ -30,15 +30,15 @@ public record NewestSnapshot(long index, long term) {
      * Makes a log continue from the snapshot. A log that does not contain the snapshot's last entry is replaced with an empty one. This
      * happens if the node received the snapshot from another node, and stopped before it replaced the log.
      *
-     * @param log just opened
-     * @param dataDirectory the data directory, only for the message
+     * @param log a log that was just opened
+     * @param dataDirectory the data directory, used only in the error message
      * @throws StorageException if entries are missing between the snapshot and the log
      */
     public void join(final SegmentedLog log, final Path dataDirectory) {
         if (!reaches(log.baseIndex())) {
             throw new StorageException("gap between the snapshot and the log: directory=" + dataDirectory
-                    + ", log begins after=" + log.baseIndex() + ", newest snapshot holds up to=" + index
-                    + "; a snapshot is missing, put it back, or replace this node");
+                    + ", log begins after=" + log.baseIndex() + ", newest snapshot ends at=" + index
+                    + "; a snapshot is missing. Restore that snapshot, or replace this node");
         }
         if (isIn(log)) {
             return;

@@ -16,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * about {@link StaleSectors}. The class clears only sectors after the last entry. So a complete entry stays valid, even if one of its
  * sectors equals the old content by chance.
  *
- * <p>The class reads the file instead of mapping it. For a single pass over a log, page faults cost several times as much as reads and
- * checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
+ * <p>The class reads the file instead of mapping it. For a single pass over a log, the page faults of a mapping cost several times as much
+ * as reads and checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
  *
  * <p>Threading: one owner. Ownership: the result of {@link #buffer} is borrowed until the next {@link #read}.
  */
@@ -34,7 +34,7 @@ final class SegmentImage implements AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final SectorChecksum checksum = new SectorChecksum();
 
-    /** Reads the first {@code length} bytes of a file and returns the segment in them. */
+    /** Reads the first {@code length} bytes of a file and returns the segment that these bytes contain. */
     DirectBuffer read(final DiskFile source, final int length) throws IOException {
         reserve(length);
         // Read into a heap buffer in small steps: for each read, Java allocates a temporary direct buffer of the same
@@ -85,7 +85,8 @@ final class SegmentImage implements AutoCloseable {
             // continue.
             throw new StorageException(
                     "too little direct memory to read a log segment: bytes=" + length
-                            + "; start Java with a higher -XX:MaxDirectMemorySize, at least three times that much",
+                            + "; start Java with a higher -XX:MaxDirectMemorySize:"
+                            + " at least three times this number of bytes",
                     e);
         }
     }

@@ -126,7 +126,7 @@ public final class ArmBuilder {
         if (!Files.isRegularFile(jar)) {
             Files.createDirectories(arms);
             progress.accept("building " + label + (label.equals(commit7) ? "" : " (" + commit7 + ")")
-                    + ", about half a minute");
+                    + "; this takes about half a minute");
             buildJar(commit, arms.resolve(commit), jar);
         }
         return new Arm(name, label, commit, jar, Suite.jvmArguments(), false);
@@ -177,7 +177,7 @@ public final class ArmBuilder {
     private static Path suiteOf(final Path tree, final String commit) throws IOException {
         final Path built = tree.resolve("bench").resolve("target").resolve("benchmarks.jar");
         if (!Files.isRegularFile(built)) {
-            throw new IOException("the commit builds no suite: commit=" + commit + ", missing=" + built);
+            throw new IOException("the build produced no benchmark suite: commit=" + commit + ", missing=" + built);
         }
         return built;
     }

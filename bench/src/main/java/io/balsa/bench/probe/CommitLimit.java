@@ -17,8 +17,8 @@ public record CommitLimit(long ownDiskNs, long sharedDiskNs) {
     /**
      * Computes the limit.
      *
-     * @param roundTripNs median of a blocking loopback round trip; the client and the nodes use the same loopback network
-     * @param syncNs median of a sync without other writers
+     * @param roundTripNs median duration of a blocking round trip over loopback; the client and the nodes use the same loopback network
+     * @param syncNs median duration of a sync while no other writer uses the disk
      * @param sharedQuorumNs median time that a commit waits when three nodes sync the same disk; see
      *     {@link SharedSyncProbe#quorumLatencies}
      */

@@ -136,8 +136,8 @@ public final class HistoryFile {
             return Json.parse(line, SCHEMA, "file=" + file + ", line=" + number);
         } catch (final IOException e) {
             throw new IOException(
-                    e.getMessage() + "; repair the line or delete it, for example with sed -i " + number
-                            + "d; to add an existing run again, use bench history --add",
+                    e.getMessage() + "; repair the line, or delete it (for example with sed -i " + number
+                            + "d). To add an existing run to the history again, use bench history --add",
                     e);
         }
     }

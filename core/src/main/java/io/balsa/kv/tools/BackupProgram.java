@@ -51,7 +51,7 @@ public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
     private static final String SOURCE = "A backup file or an archive."
-            + " For an archive, name the archive.dir, or the folder of one node inside it.";
+            + " For an archive, give the folder from the setting archive.dir, or one node's folder inside it.";
 
     private final InputStream in;
     private final PrintStream out;
@@ -87,8 +87,8 @@ public final class BackupProgram {
     @Command(
             description =
                     "Back up every write acknowledged so far, while the cluster is running. A node writes a snapshot,"
-                            + " which is copied to FILE. If the node is on another machine, its client port sends the"
-                            + " copy.")
+                            + " which is copied to FILE. If the node is on another machine, the snapshot is"
+                            + " downloaded from the node's client port.")
     int create(
             @Option(
                             names = "--to",
@@ -117,7 +117,8 @@ public final class BackupProgram {
                             description = "Time limit for the snapshot; default: 600.")
                     final long timeoutSeconds) {
         if (timeoutSeconds < 1) {
-            throw new IllegalArgumentException("not a time: --timeout=" + timeoutSeconds + "; use 1 or more seconds");
+            throw new IllegalArgumentException(
+                    "the timeout is too short: --timeout=" + timeoutSeconds + "; use 1 or more seconds");
         }
         final Path file = requirePlace(to);
         final Duration timeout = Duration.ofSeconds(timeoutSeconds);
@@ -135,8 +136,8 @@ public final class BackupProgram {
     @Command(
             description = "Back up the key-value store from the data directories of its nodes. Use this"
                     + " after losing a majority of the nodes, or to undo a mistake. The directories are"
-                    + " not changed. Name all remaining directories: their logs are merged. Lists what"
-                    + " may be lost, and asks before it writes the backup.")
+                    + " not changed. Give all data directories that still exist: their logs are merged. The command"
+                    + " lists what may be lost, and asks for confirmation before it writes the backup.")
     int recover(
             @Parameters(
                             paramLabel = "DIR",
@@ -174,7 +175,7 @@ public final class BackupProgram {
                     final boolean isConfirmed) {
         requireIndex("--until-index", lastIndex);
         if (limit < 0) {
-            throw new IllegalArgumentException("not a number of entries: --limit=" + limit + "; use 0 or more");
+            throw new IllegalArgumentException("the limit is negative: --limit=" + limit + "; use 0 or more");
         }
         final Path file = requirePlace(to);
         final OfflineBackup backup = OfflineBackup.of(
@@ -224,7 +225,7 @@ public final class BackupProgram {
 
     @Command(
             description = "Create a new cluster from a backup, or from a point in time in an archive. Start it with:"
-                    + " cluster start --dir DIR. To run a node on another machine, copy DIR/node-I/data there.")
+                    + " cluster start --dir DIR. To run node I on another machine, copy DIR/node-I/data there.")
     int restore(
             @Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source,
             @Option(
@@ -238,7 +239,7 @@ public final class BackupProgram {
                             required = true,
                             paramLabel = "ID",
                             description =
-                                    "Id of the new cluster. It must differ from the old one, so that old and new nodes"
+                                    "Id of the new cluster. It must differ from the old id, so that old and new nodes"
                                             + " reject each other.")
                     final long clusterId,
             @Option(

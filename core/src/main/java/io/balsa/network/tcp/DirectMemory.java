@@ -13,7 +13,7 @@ final class DirectMemory {
     private DirectMemory() {}
 
     /**
-     * Replaces a buffer with a larger one. The content is copied to the same position, and the old buffer is freed.
+     * Replaces a buffer with a larger one. Copies all bytes to the same offsets in the new buffer, and frees the old buffer.
      *
      * @param capacity capacity in bytes, more than that of the old buffer
      * @return null if the process may not use more direct memory; the old buffer is then unchanged
@@ -23,7 +23,7 @@ final class DirectMemory {
         try {
             larger = ByteBuffer.allocateDirect(capacity);
         } catch (final OutOfMemoryError e) {
-            // Only the limit for direct memory is reached. The heap is not affected, so the node can continue.
+            // The direct memory is used up, but the heap is not affected. So the node can continue.
             return null;
         }
         larger.put(0, smaller, 0, smaller.capacity());

@@ -319,7 +319,7 @@ class BackupProgramTest {
             value = {
                 "create                        | Missing required option: '--to=FILE'",
                 "create --to /nonexistent/file | the backup cannot be written to this path",
-                "create --to x --timeout 0     | not a time: --timeout=0",
+                "create --to x --timeout 0     | the timeout is too short: --timeout=0",
                 "create --to x --node here     | not an address",
                 "verify /nonexistent           | no such file",
                 "restore                       | Missing required",

@@ -87,7 +87,7 @@ final class PeerFigures {
                 .toArray());
     }
 
-    /** Returns the median of ascending values. */
+    /** Returns the median. The values must be sorted in ascending order. */
     static double median(final double... ascending) {
         final int middle = ascending.length / 2;
         return ascending.length % 2 == 1 ? ascending[middle] : (ascending[middle - 1] + ascending[middle]) / 2;

@@ -24,8 +24,8 @@ public final class TuningConsole {
     /** Returns the result of the search in one line. */
     static String standing(final TuningRecord tuning) {
         return tuning.promoted()
-                ? "better: " + tuning.winner() + " is written to " + tuning.written()
-                        + "; try it: scripts/bench --profile " + tuning.name()
+                ? "better: " + tuning.winner() + "; the new profile is written to " + tuning.written()
+                        + "; to try it, run: scripts/bench --profile " + tuning.name()
                 : "profile " + tuning.from() + " remains the best: no other settings were clearly better;"
                         + " a longer search finds smaller differences";
     }
