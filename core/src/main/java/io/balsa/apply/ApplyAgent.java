@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Applies committed entries in log order, sends replies to clients, and executes queries when they are ready.
  *
  * <p>Each entry is applied once. If the egress ring is full, the agent waits until its current reply is sent. A node that does not send
- * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So it can answer a client that sends a
- * command again.
+ * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So that node can later answer a client
+ * that sends a command again.
  *
  * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and
  * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}; this may be the consensus
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
  * closes only the state machine.
  *
- * <p>Errors: an exception while an entry is applied is wrapped in an {@link ApplyException} that names the entry. Each later
+ * <p>Errors: if applying an entry throws an exception, the agent wraps it in an {@link ApplyException} that names the entry. Each later
  * {@link #doWork} throws it again, so no entry is ever skipped. Most exceptions of the state machine do not stop the agent, and are only
  * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */

@@ -72,7 +72,7 @@
  *
  * <p>The active version may be too new for a node, for example after the node was downgraded. The node then stops at the version entry or
  * at the snapshot, and reports the reason. A node of the first release also stops at the version entry, because it does not know this type
- * of entry. It also rejects a snapshot that contains a version.
+ * of entry. It also rejects a snapshot that contains a command version.
  *
  * <h2>Time and timers</h2>
  *
@@ -115,7 +115,7 @@
  *
  * <p>The log does not record which events a client has received. Each session keeps its newest events, up to a size that is computed from
  * the limits in the log. So all replicas delete the same events. A request for events waits like a linearizable query. After this wait,
- * even a new leader knows the session and all events that the client has seen.
+ * even a new leader knows the session. It also knows every event that the client has already received.
  *
  * <p>A snapshot stores the events in front of the sessions. A snapshot without events has the format of the first release.
  *

@@ -28,8 +28,9 @@ package io.balsa.consensus;
  * be lost is not sufficient, because the node may have acknowledged more.
  *
  * <p>Step 2 does not wait for the reported index of the loss, because the log of an idle cluster may never reach it. The lost entries may
- * have been uncommitted, or they may belong to another start of the cluster. There is one exception: an index that was stored before this
- * node started counts until the term of that start ends. The leader of that term may still receive an old acknowledgement.
+ * have been uncommitted, or they may belong to another start of the cluster. There is one exception: the node may find a stored index of a
+ * loss when it starts. Step 2 then waits for that index, but only while the node stays in the term in which it started. The leader of that
+ * term may still receive an old acknowledgement.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
  * In the other cases, a leader or another member reports how much of the log this node once had.
@@ -46,7 +47,7 @@ final class LostEntries {
     private final RaftState state;
     private final ReadIndexQueue reads;
 
-    /** Index of the loss that was stored when this node started, 0 for none. */
+    /** Index of the loss, as read from the disk when this node started; 0 for none. */
     private final long storedIndex;
 
     private final long termAtStart;
@@ -59,7 +60,7 @@ final class LostEntries {
     private long requestId;
 
     private boolean isRequestOwed;
-    /** Last index of a loss that is not reported to the caller yet. The value is 0 if there is no such loss. */
+    /** Index of the last lost entry, until the loss is reported to the caller; otherwise 0. */
     private long unreportedIndex;
     /** Highest index of a loss that was passed to {@link #onRecalled}. */
     private long recalledIndex;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * Identifies the node that owns a data directory. Every file in the directory contains it.
  *
  * @param clusterId id of the cluster
- * @param nodeId id of the node, from 1
+ * @param nodeId id of the node, at least 1
  * @param incarnation random number, created with the directory; it differs if a node returns with the same id but another disk
  */
 public record StorageIdentity(long clusterId, int nodeId, long incarnation) {

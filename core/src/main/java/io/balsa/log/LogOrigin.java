@@ -15,8 +15,8 @@ import org.agrona.MutableDirectBuffer;
  * <p>If a leader's log has no origin, the leader writes a new origin into the first entry of its term. Until that entry is committed,
  * another leader may replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
  *
- * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. A leader that knows the origin then
- * writes it again. Otherwise, new members would not find the origin in their logs.
+ * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. If the leader still knows the origin,
+ * it writes the origin again. Without this entry, new members would not find the origin in their logs.
  *
  * <p>Older releases ignore origins. If an older release has removed entries from the log, these entries may have contained an origin that
  * this node does not know.
@@ -56,8 +56,8 @@ public final class LogOrigin {
         this.mark = mark;
         final Origin kept = mark.origin();
         final Origin found = firstIn(log);
-        // A compaction or a power cut may have removed the entry with the origin from the log. Rule out a power cut if
-        // the origin was stored for a snapshot transfer, because the log never had that entry.
+        // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin was
+        // stored for a snapshot transfer, the log never had that entry, so a power cut cannot have removed it.
         final boolean mayBeGone =
                 kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
         // The stored origin may belong to a different log. Either a snapshot transfer from that log began but never
@@ -133,7 +133,7 @@ public final class LogOrigin {
     /**
      * Writes the origin into the payload of a new leader's first entry, if necessary. Called before that entry is appended.
      *
-     * @param payload room for {@link TermStart#LENGTH} bytes, for that entry
+     * @param payload buffer for the payload of that entry, with room for {@link TermStart#LENGTH} bytes
      * @return length of the payload, 0 if there is nothing to write
      */
     public int onTermStart(final long index, final long term, final MutableDirectBuffer payload) {
@@ -160,8 +160,8 @@ public final class LogOrigin {
 
     /**
      * Handles entries that this node received from a leader, just before they are written to the log. If the node awaits a snapshot of a
-     * different log, it discards that snapshot. Otherwise the snapshot could match one of these entries by index and term, and be loaded at
-     * the next start.
+     * different log, it discards that snapshot. If the snapshot were kept, it could match one of these entries by index and term, and be
+     * loaded at the next start.
      *
      * @param firstIndex index of the first received entry; the log's old entries from this index on are removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
@@ -198,8 +198,8 @@ public final class LogOrigin {
 
     /**
      * Handles the start of a snapshot transfer, which may replace this node's log. Stores the snapshot's origin at once, because the
-     * process may end before the log is replaced. The node then replaces the log at its next start, when it cannot ask a leader for the
-     * origin.
+     * process may end before the log is replaced. The node then replaces the log during its next start. At that time, it cannot ask a
+     * leader for the origin.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -214,7 +214,7 @@ public final class LogOrigin {
      * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. Equal origins
      * mean the same log, but not necessarily the same snapshot.
      *
-     * @param members committed origin of the member's log, or {@link Origin#NONE}, for which the result is false
+     * @param members committed origin of the member's log; if it is {@link Origin#NONE}, the result is false
      */
     public boolean isOtherThanAwaited(final Origin members) {
         final Origin noted = mark.origin();

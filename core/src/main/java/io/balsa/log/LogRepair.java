@@ -259,7 +259,7 @@ public final class LogRepair {
         return made;
     }
 
-    /** Moves the segment files whose numbers are in the given range out of the log. */
+    /** Moves segment files out of the log, if their numbers are in the given range. */
     private void move(final long from, final long untilExclusive, final Path removedTo) throws IOException {
         // Move all files, not only the inspected ones. An interrupted truncation may have left files that no longer
         // belong to the log.
@@ -288,7 +288,7 @@ public final class LogRepair {
         }
     }
 
-    /** Replaces a damaged file with a new one that has its valid entries. The replacement is atomic. */
+    /** Replaces a damaged file with a new file that contains only the valid entries. The replacement is atomic. */
     private void replace(final SegmentReport damaged) throws IOException {
         WholeFile.replace(disk, damaged.file(), target -> writeValidEntries(damaged, target));
     }

@@ -68,7 +68,8 @@ record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, l
     static @Nullable FoundDamage damageOf(final StoredRecord record, final long sequence, final long fileLength) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(SegmentHeadDecoder.TEMPLATE_ID, header)) {
-            final String found = record.isZero() ? "zeroes, and a segment after it" : "bytes that fail its checksum";
+            final String found =
+                    record.isZero() ? "only zeroes, although a later segment exists" : "bytes with a wrong checksum";
             return new FoundDamage(SegmentLayout.HEADER_OFFSET, "a segment header", found, true);
         }
         final SegmentHeadDecoder head =

@@ -13,8 +13,8 @@ public final class OwnHost {
     private OwnHost() {}
 
     /**
-     * Returns the address from which this machine connects to another one, formatted as a host in the settings. Sends nothing to that
-     * machine.
+     * Returns the local address that this machine uses to connect to another machine. The result can be used as a host in the settings.
+     * Sends nothing to the other machine.
      *
      * @param other address of the other machine, as {@code host:port}; the call blocks while a name is resolved
      * @throws IOException if the name is unknown, or there is no route

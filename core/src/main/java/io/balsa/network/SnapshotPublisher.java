@@ -107,7 +107,7 @@ public final class SnapshotPublisher {
     /**
      * Answers that this node does not have the requested snapshot.
      *
-     * @param id id of the newest snapshot that it has; index 0 if it has none
+     * @param id id of the newest snapshot of this node; the index in the id is 0 if this node has no snapshot
      */
     public boolean sendGone(final int peerId, final SnapshotId id) {
         gone.wrap(

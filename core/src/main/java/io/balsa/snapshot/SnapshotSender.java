@@ -26,7 +26,7 @@ public final class SnapshotSender implements AutoCloseable {
         /**
          * Sends a part to a node.
          *
-         * @param number number of the part, from 0
+         * @param number zero-based number of the part
          * @param length length of the part in bytes
          * @return false if the part cannot be sent now; the sender then tries the same part again later
          */
@@ -104,7 +104,7 @@ public final class SnapshotSender implements AutoCloseable {
      * Handles a request for parts. If the request starts where the same node's previous request ended, it extends that request. Otherwise
      * it replaces that request. A request with numbers out of range has no effect.
      *
-     * @param fromPart number of the first part, from 0
+     * @param fromPart zero-based number of the first part
      * @param count maximum number of parts; the file may have fewer
      * @return false if this node does not have the file; the receiver must then ask another node or request another file
      */

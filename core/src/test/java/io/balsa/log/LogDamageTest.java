@@ -188,7 +188,7 @@ class LogDamageTest {
         damaged.damage(segment(6), 0, disk.contentOf(segment(3)));
 
         assertThat(outcome(damaged, "six"))
-                .contains("damaged", segment(5).toString(), "found=zeroes, and a segment after it");
+                .contains("damaged", segment(5).toString(), "found=only zeroes, although a later segment exists");
     }
 
     @Test

@@ -22,8 +22,8 @@ interface ApiCall<A> {
     default void markReadOnly() {}
 
     /**
-     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. The call then ends at
-     * the deadline of its client. Only the handler may call this method, and only before the handler returns.
+     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. If the client has set a
+     * deadline, the call still ends at that deadline. Only the handler may call this method, and only before the handler returns.
      */
     default void expectLongWait() {}
 

@@ -155,7 +155,7 @@ final class LeaseService {
         return headers.at(KvResponses.revision(response));
     }
 
-    /** Renews leases for a client. The answers have the order of the requests. */
+    /** Renews leases for a client. The answers are in the same order as the requests. */
     private final class KeepAlive implements ApiCall.Listener<LeaseKeepAliveRequest> {
         private final ApiCall<LeaseKeepAliveResponse> call;
         private CompletionStage<?> last = CompletableFuture.completedFuture(null);

@@ -29,7 +29,8 @@ final class Watch implements KvWatcher {
     private volatile boolean isIdle;
 
     /**
-     * The highest revision that the client has reached. The start of the watch, events and progress notices raise it. Owned by the stream.
+     * The highest revision that the client has reached. It is set when the watch starts, and grows with events and progress notices. Owned
+     * by the stream.
      */
     private long knownRevision;
 

@@ -160,7 +160,7 @@ class ServiceMachine implements SessionStateMachine {
             if (isCompared && hash() != before) {
                 throw replicas.fail(
                         "a rejected command has changed the state: " + replicas.textAt(index)
-                                + "\ncheck a command before you change anything",
+                                + "\nvalidate a command before you change the state",
                         e);
             }
             failure = e;

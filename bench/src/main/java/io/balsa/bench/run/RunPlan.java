@@ -45,9 +45,8 @@ record RunPlan(
     }
 
     /**
-     * Returns whether a load has only one outstanding command. Such a load is the most similar to a machine probe, which
-     * measures the hardware's time for a single commit. Therefore the run probes the machine directly before and after such
-     * a load.
+     * Returns whether a load has only one outstanding command. This load is closest to a machine probe, which measures how long the
+     * hardware needs for a single commit. Therefore the run probes the machine directly before and after such a load.
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;

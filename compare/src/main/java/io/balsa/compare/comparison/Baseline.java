@@ -105,8 +105,8 @@ public record Baseline(String name, Environment environment, List<ForkRecord> fo
     }
 
     /**
-     * Returns the names of the subdirectories that contain a baseline. The function maps a subdirectory to its baseline's path. The list
-     * is empty if {@code parent} does not exist.
+     * Returns the names of the subdirectories that contain a baseline. The function {@code baseline} maps a subdirectory to the path of its
+     * baseline. The list is empty if {@code parent} does not exist.
      */
     private static List<String> namesWith(final Path parent, final UnaryOperator<Path> baseline) throws IOException {
         if (!Files.isDirectory(parent)) {

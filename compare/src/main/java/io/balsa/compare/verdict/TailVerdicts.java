@@ -28,7 +28,7 @@ final class TailVerdicts {
         return verdicts;
     }
 
-    /** Judges successful forks against forks that ran at an earlier time, not in turns with them. */
+    /** Compares successful forks with forks of an earlier run. The two groups of forks did not take turns. */
     static List<Verdict> unpaired(
             final String key,
             final List<ForkRecord> armA,

@@ -90,7 +90,7 @@ final class ClusterBackup {
             if (status.failedSnapshotIndex() >= promise.index()) {
                 throw new ClusterException("the node could not write its snapshot: node=" + promise.nodeId()
                         + ", address=" + promise.address() + ", index=" + status.failedSnapshotIndex()
-                        + "; see its log for the cause, such as a full disk, fix that, and try again");
+                        + "; the node's log shows the cause, such as a full disk; fix the cause and try again");
             }
             final long nowNs = System.nanoTime();
             if (nowNs - startNs >= timeout.toNanos()) {

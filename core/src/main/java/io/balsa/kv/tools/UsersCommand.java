@@ -75,8 +75,8 @@ final class UsersCommand implements Callable<Integer> {
             @Option(names = "--no-roles", description = "Remove all roles from the user.") final boolean hasNoRoles) {
         if (name.isEmpty() || name.contains(":")) {
             throw new IllegalArgumentException("not a name for a user: \"" + name
-                    + "\"; use 1 character or more, and no colon,"
-                    + " because --user NAME:PASSWORD uses it as the separator");
+                    + "\"; the name must not be empty or contain a colon"
+                    + " (the colon is the separator in --user NAME:PASSWORD)");
         }
         if (hasNoPassword == (password != null)) {
             throw new IllegalArgumentException(
@@ -118,13 +118,13 @@ final class UsersCommand implements Callable<Integer> {
     int delete(@Parameters(paramLabel = "NAME") final String name) {
         return change(users -> {
             if (!users.read().rights().users().containsKey(name)) {
-                throw new ClusterException("no such user: " + name + "; cluster users shows all");
+                throw new ClusterException("no such user: " + name + "; to list the users, run: cluster users");
             }
             users.deleteUser(name);
         });
     }
 
-    @Command(description = "Create a role, or change what it permits. Without options, it permits nothing.")
+    @Command(description = "Create a role, or change what it permits. Without options, the role permits nothing.")
     int role(
             @Parameters(paramLabel = "NAME") final String name,
             @Option(
@@ -139,7 +139,7 @@ final class UsersCommand implements Callable<Integer> {
                     final @Nullable List<String> write) {
         if (name.isEmpty() || name.equals(KvRights.ROOT)) {
             throw new IllegalArgumentException("not a name for a role: \"" + name
-                    + "\"; use 1 character or more, and not " + KvRights.ROOT + ", which always permits everything");
+                    + "\"; the name must not be empty, and " + KvRights.ROOT + " is the name of a built-in role");
         }
         final List<KvRights.Permission> permissions = new ArrayList<>();
         for (final String prefix : read == null ? List.<String>of() : read) {

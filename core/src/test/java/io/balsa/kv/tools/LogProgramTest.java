@@ -274,7 +274,7 @@ class LogProgramTest {
     void shouldReportDamageOnceWhenASegmentHasNoHeaderOrIsMissing() throws IOException {
         damage(segment(2), 20);
         final String told = "storage is damaged: file=" + segment(2)
-                + ", offset=0, expected=a segment header, found=bytes that fail its checksum; nothing was changed; ";
+                + ", offset=0, expected=a segment header, found=bytes with a wrong checksum; nothing was changed; ";
         assertThat(printed(1, "verify").lines()).singleElement().asString().startsWith(told);
 
         Files.delete(segment(2));

@@ -39,7 +39,7 @@ enum FieldKind {
         }
         final FieldKind kind = KINDS.get(type);
         if (kind == null) {
-            throw new IllegalArgumentException("not a type of a field: type=" + type.getName());
+            throw new IllegalArgumentException("a field cannot have this type: type=" + type.getName());
         }
         return kind;
     }
