@@ -48,8 +48,8 @@ public final class FreePorts {
     }
 
     /**
-     * Checks that a port of this machine is free, and can be reached at another address. Listens on the port, and then
-     * connects to the other address.
+     * Checks that a local port is free, and that it is reachable through {@code otherHost} and {@code otherPort}. Listens on the local
+     * port, and then connects to that other address.
      *
      * @throws IOException if the port is not free, or the other address accepts no connection
      */

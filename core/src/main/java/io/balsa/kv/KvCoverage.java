@@ -24,8 +24,8 @@ final class KvCoverage {
     }
 
     /**
-     * Returns the highest end of all ranges that contain a key. The result is empty if there is no upper bound, and null if no range
-     * contains the key.
+     * Returns the highest end of all ranges that contain a key. The result is an empty array if one of these ranges has no upper bound, and
+     * null if no range contains the key.
      */
     static byte @Nullable [] coveredTo(final List<KvRange> allowed, final byte[] from) {
         byte[] furthest = null;

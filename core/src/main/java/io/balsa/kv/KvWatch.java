@@ -25,8 +25,8 @@ public final class KvWatch implements AutoCloseable {
     boolean isPaused;
 
     /**
-     * Whether the first revision of the watch was still available when the watch started. Only then may the watch receive changes that
-     * are compacted while it runs. Owned by the hub.
+     * Whether the first revision of the watch was still available when the watch started. If true, the watch may also receive changes that
+     * the store compacts after that start. Owned by the hub.
      */
     boolean hasStarted;
 
@@ -48,8 +48,8 @@ public final class KvWatch implements AutoCloseable {
      * range.
      */
     public long revision() {
-        // Read the hub's revision before the field group. A watch that falls behind leaves its group before that
-        // revision advances, so the result never includes changes that the watch has missed.
+        // Read hub.revision() first, and this.group second. A watch that falls behind leaves its group before the hub's
+        // revision advances. So the result never includes changes that the watch has missed.
         final long common = hub.revision();
         return group == null ? nextRevision - 1 : Math.max(nextRevision - 1, common);
     }

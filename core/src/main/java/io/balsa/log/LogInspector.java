@@ -106,7 +106,7 @@ public final class LogInspector {
     }
 
     /**
-     * Returns the segments with the entries from an index on, in order. Reads only the header of each segment, unless the manifest is lost.
+     * Returns the segments that contain {@code fromIndex} or later entries, in order. Reads only headers, unless the manifest is lost.
      *
      * @param fromIndex first wanted index, at least 1
      * @param newestSnapshot called if the manifest is lost
@@ -448,7 +448,7 @@ public final class LogInspector {
                     true);
         }
         if (damage != null) {
-            // Continue from the next header, so that this damage is not reported again for the next segment.
+            // Take index and term from the next segment's header, so that this damage is not reported twice.
             lastIndex = firstIndex - 1;
             lastTerm = previousTerm;
         }
@@ -457,7 +457,7 @@ public final class LogInspector {
         }
     }
 
-    /** Marks the last segment with entries as damaged if it lacks durable entries. */
+    /** Finds the last segment that has entries. Marks it as damaged if it ends before the durable index. */
     private void completeLast() {
         for (int i = reports.size() - 1; i >= 0; i--) {
             final SegmentReport last = reports.get(i);
@@ -480,7 +480,7 @@ public final class LogInspector {
         }
     }
 
-    /** Marks segments with entries as damaged if the manifest does not list them. */
+    /** Marks a segment as damaged if it has entries but the manifest does not list it. */
     private void reportUnknown() throws IOException {
         if (manifestDamage == null) {
             // Read the manifest again: a running node may have added segments meanwhile.

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
  * Iterates over the entries of one segment. For each one, it verifies that the frame is complete and that the checksum matches. The index
  * must be the previous entry's index plus 1, and the term must not decrease.
  *
- * <p>At the end of the entries, the scan sets all sectors that were never written to zero, in memory only.
+ * <p>After the last entry, the scan fills all unwritten sectors with zeroes. This changes only the copy in memory, not the file.
  *
  * <p>Threading: one owner. Ownership: the image is borrowed until the next {@link #begin}.
  */

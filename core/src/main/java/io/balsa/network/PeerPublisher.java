@@ -67,7 +67,7 @@ public class PeerPublisher {
     public PeerPublisher(final Transport transport, final LogStore log, final int groupId, final int maxAppendBytes) {
         if (maxAppendBytes < 1) {
             throw new IllegalArgumentException(
-                    "append size out of range: maxAppendBytes=" + maxAppendBytes + "; at least 1");
+                    "append size out of range: maxAppendBytes=" + maxAppendBytes + "; use at least 1");
         }
         this.log = log;
         this.maxAppendBytes = maxAppendBytes;
@@ -75,7 +75,7 @@ public class PeerPublisher {
     }
 
     /**
-     * Returns the length of the longest message in bytes that a publisher with these limits sends.
+     * Returns the maximum length of a message, in bytes, for a publisher with these limits.
      *
      * @param maxAppendBytes as given to the constructor
      * @param maxPayloadLength the log's {@link LogStore#maxPayloadLength()}
@@ -85,7 +85,7 @@ public class PeerPublisher {
     }
 
     /**
-     * Selects the peers that get entries without payloads. The predicate must be false unless the peer has reported on its current
+     * Selects the peers that get entries without payloads. The predicate may return true only if the peer has reported on its current
      * connection that it is a witness.
      */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
@@ -180,7 +180,7 @@ public class PeerPublisher {
 
     /** Reports that the transport has accepted entries up to {@code lastIndex} for a peer. */
     protected void onEntriesSent(final long lastIndex) {
-        // Optional: a node records the time.
+        // Does nothing by default. The node overrides this method to record when the entries were sent.
     }
 
     /** Answers an append; see {@link io.balsa.consensus.RaftOutput#sendAppendReply}. */

@@ -8,8 +8,8 @@ package io.balsa.node;
  * <ul>
  *   <li>When {@link #onLeading} is called, the state machine of this node has applied everything that was committed in earlier terms.
  *   <li>{@link #onFollowing} returns before {@link #onLeading} is called on another node. The node calls {@code onFollowing} as soon as it
- *       may lose its leadership. The node decides this from the time of its last contact with a majority. It does not wait until it hears
- *       of a new leader.
+ *       is at risk of losing its leadership. The node decides this from the time of its last contact with a majority. It does not wait
+ *       until it hears of a new leader.
  *   <li>Each later call of {@link #onLeading} on another node has a higher term.
  * </ul>
  *
@@ -19,7 +19,7 @@ package io.balsa.node;
  *       process wakes up, its threads continue the leader's work for a short time. Two nodes can also do the leader's work at the same time
  *       if the state machine, a listener or the disk blocks the node for longer than about an election timeout. The same can happen if the
  *       clock speeds of two machines differ by more than 1 %.
- *   <li>Messages to other systems that were sent before {@link #onFollowing} may arrive later.
+ *   <li>A message that was sent to another system before {@link #onFollowing} may arrive after that call.
  *   <li>The guarantees need the same {@link NodeSetting#TICK_MS} and {@link NodeSetting#ELECTION_TICKS} on all members. Otherwise another leader
  *       may be elected too early.
  *   <li>While a connected member runs the first release, or has {@link NodeSetting#PEER_VERSION} below 3, no node is notified that it is leader.

@@ -90,13 +90,13 @@ final class ProgressTimes {
     }
 
     /**
-     * Forgets the entries that wait for their commit, because a node that is not the leader does not know whether they will be committed.
+     * Discards the uncommitted batches. After losing leadership, the node does not know whether they will be committed.
      */
     void abandon() {
         batchCount = 0;
     }
 
-    /** Returns the slot of a batch. The number {@code batch} is counted from the oldest batch. */
+    /** Returns the slot of a batch. {@code batch} is 0 for the oldest batch, 1 for the next one, and so on. */
     private int slot(final int batch) {
         return (firstBatch + batch) & (SLOTS - 1);
     }

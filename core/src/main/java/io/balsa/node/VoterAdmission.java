@@ -111,7 +111,10 @@ final class VoterAdmission {
         return absentTicks;
     }
 
-    /** Returns the id of a new voter that is not connected, or 0 if there is none. The connected voters alone might not be a majority. */
+    /**
+     * Returns the id of a new voter that is not connected, or 0 if there is none. The change waits for such a voter, because the connected
+     * voters alone might not be a majority.
+     */
     int absentId() {
         return newVoter(isConnected.negate());
     }
@@ -121,7 +124,7 @@ final class VoterAdmission {
         return Arrays.stream(voterIds).filter(condition).findFirst().orElse(0);
     }
 
-    /** Returns whether another change has removed the learner that this change is about to make a voter. */
+    /** Returns whether another change has removed the learner that is being admitted as a voter. */
     boolean isOverruled() {
         return (awaitedIndex != 0 || acknowledgedEntries > 0)
                 && admittedVoters < voterIds.length
@@ -154,8 +157,8 @@ final class VoterAdmission {
     }
 
     private boolean passes(final long refusal) {
-        // Uncommitted entries may block this change. A change that turns off the two-zone rule then waits instead of
-        // failing. The leader has already suspended the rule for that change, so the entries will soon be committed.
+        // Uncommitted entries may block this change. If this change turns off the two-zone rule, it waits instead of
+        // failing. In that case the leader has already suspended the rule, so the entries will soon be committed.
         final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
                 || (isBlocked && wanted.liftsZoneRule())

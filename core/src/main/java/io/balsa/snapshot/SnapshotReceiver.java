@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a snapshot from parts that other nodes send, in order, and publishes it after the last part.
+ * Builds a snapshot from parts that other nodes send. Adds the parts in order, and publishes the snapshot after the last part.
  *
  * <p>The caller requests a few parts at a time from a node that has the file, starting with {@link #wantedPart}. If no parts arrive, it
  * requests them again. The receiver accepts only the next missing part, and ignores all others. So parts may be
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
- * <p>At most two such files are kept. A file is deleted when the transfer of a snapshot completes, when the node has a newer snapshot, or
- * when the index of the file's snapshot is too low ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing
+ * <p>At most two such files are kept. A file is deleted when the transfer of a snapshot completes, or when the node has a newer snapshot.
+ * {@link #longestBegun} deletes the files of snapshots below a given index. When a third snapshot begins, the shorter of the two existing
  * files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received and checked
  * bytes, not for the length that the sender announces.
  *
@@ -124,10 +124,10 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Finds the incomplete snapshot with the most received bytes. Deletes the files of snapshots whose index is too low.
+     * Finds the incomplete snapshot with the most received bytes. Deletes partial files that are outdated or below {@code leastIndex}.
      *
      * @param leastIndex minimum index of the snapshot
-     * @return its id, or null if there is none
+     * @return the id of the snapshot that was found, or null if there is none
      */
     public @Nullable SnapshotId longestBegun(final long leastIndex) throws IOException {
         SnapshotId longest = null;
@@ -194,7 +194,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         }
         try {
             if (isFileDeleted() && store.isNewer(snapshot.index())) {
-                throw new IOException("the node's own snapshot needed the space of the received parts");
+                throw new IOException("received parts were deleted: the node's own snapshot needed the space");
             }
             final SnapshotHead known = head;
             if (known == null) {
@@ -280,7 +280,7 @@ public final class SnapshotReceiver implements AutoCloseable {
 
     private void requireSameLog() throws IOException {
         if (store.discardCount() != discardCount) {
-            throw new IOException("the node now follows a log from another start of the cluster");
+            throw new IOException("the snapshot belongs to a log that this node has since discarded");
         }
     }
 
@@ -375,8 +375,8 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Counts the valid parts of a partly received file and writes them again. After a failed sync, the page cache may contain data that the
-     * device does not have, and a later sync saves only newly written data.
+     * Counts the valid parts of a partly received file and writes them again. The rewrite is needed because an earlier sync may have
+     * failed. The page cache may then contain data that the device does not have, and a later sync saves only newly written data.
      *
      * <p>The last part is always requested again, because the receiver publishes the file only when that part arrives.
      */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The curves (lines) for figure 16 of the Raft paper that come from one source: a publication or a simulation.
+ * One set of curves (lines) for figure 16 of the Raft paper. All curves come from one source: a publication or a simulation.
  *
  * @param name short display name
  * @param source where the times come from

@@ -12,9 +12,9 @@ public final class HarnessAllocation {
 
     /**
      * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
-     * value divided by the operations in an iteration. With more than a thousand operations, the limit is below the size of the smallest
-     * object (16 bytes), so one allocation per operation is detected. Only benchmarks with the largest batches have fewer operations than
-     * that in an iteration.
+     * value divided by the number of operations in an iteration. With more than 1024 operations, the limit is below the size of the
+     * smallest object (16 bytes). So even one allocation per operation is detected. Only the benchmarks with the largest batches run fewer
+     * than 1024 operations per iteration.
      */
     private static final double HARNESS_BYTES = 16 << 10;
 

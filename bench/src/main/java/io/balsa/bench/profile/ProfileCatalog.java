@@ -71,9 +71,9 @@ public final class ProfileCatalog {
                 Integer.parseInt(profile.nodes().effectiveProperties().getProperty(key));
         for (final int outstanding : profile.settings().integers(BenchSetting.CLOSED_OUTSTANDING)) {
             if (outstanding > window) {
-                throw new ProfileException("more outstanding commands than a client may have: "
+                throw new ProfileException("the profile has too many outstanding commands for one client: "
                         + BenchSetting.CLOSED_OUTSTANDING.key() + "=" + outstanding + ", " + key + "=" + window
-                        + "; raise this limit in node.properties");
+                        + "; raise " + key + " in node.properties");
             }
         }
     }

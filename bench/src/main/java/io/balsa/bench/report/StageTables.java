@@ -27,8 +27,8 @@ final class StageTables {
                 .flatMap(load -> load.parts().stream())
                 .forEach(part -> columns.add(part.parallel() ? "own " + part.name() : part.name()));
         final Table table = new Table(
-                "Time of a command on the leader: mean of each stage in ms; outside: client, network and the wait"
-                        + " until the request is read",
+                "Mean time of a command in each stage on the leader, in ms. The column 'outside' is the time in"
+                        + " the client, in the network, and waiting for the leader to read the request",
                 columns.toArray(String[]::new));
         for (final StageRecord load : stages.loads()) {
             addRow(table, load, "all", outside(run, load), load.group(StageRecord.ALL));
@@ -72,7 +72,7 @@ final class StageTables {
     /** Latency of each stage, over all sampled commands of each load. */
     static Table latencies(final StagesRecord stages) {
         final Table table = new Table(
-                "Each stage over all sampled commands: ms",
+                "Latency of each stage in ms, for all sampled commands",
                 "<load",
                 "<part",
                 "commands",

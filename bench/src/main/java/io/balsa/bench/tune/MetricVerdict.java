@@ -5,8 +5,8 @@ import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Outcome;
 
 /**
- * The verdict on one metric in the confirmation, where the winner of a search is compared with the original profile. Each estimate is a
- * change in cost. So a value below 0 is an improvement for every metric, including the throughput.
+ * The verdict on one metric in the confirmation step. That step compares the winner of a search with the original profile. Each estimate is
+ * a change in cost. So a value below 0 is an improvement for every metric, including the throughput.
  *
  * @param metric the metric
  * @param outcome the verdict

@@ -24,8 +24,8 @@ package io.balsa.consensus.membership;
  * if two conditions hold:
  *
  * <ul>
- *   <li>Each majority contains a voter that stores payloads. Otherwise committed payloads might not exist anywhere. So at most half of the
- *       voters in each half of the membership can be witnesses. This class checks the limit.
+ *   <li>Each majority contains a voter that stores payloads. Otherwise committed payloads might not exist anywhere. So at most 50% of the
+ *       voters can be witnesses, and the same applies to the outgoing voters. This class checks the limit.
  *   <li>No node becomes leader without the payloads of its entries. So a witness is never a candidate. A witness never becomes a full
  *       voter, and a full voter never becomes a witness (see {@link MembershipChanger}).
  * </ul>
@@ -85,7 +85,7 @@ public final class Membership {
     /**
      * Returns a membership of voters only.
      *
-     * @param voters node ids from 1, in any order, without duplicates
+     * @param voters node ids, each at least 1, in any order and without duplicates
      * @throws IllegalArgumentException if an id is out of range or a duplicate, or if there are too many members
      */
     public static Membership ofVoters(final int... voters) {
@@ -135,7 +135,7 @@ public final class Membership {
                 needsTwoZones);
     }
 
-    /** Returns this membership with or without the rule that commits need two zones. */
+    /** Returns this membership with the two-zone rule turned on or off. With the rule, a commit needs voters in two zones. */
     public Membership withTwoZones(final boolean isNeeded) {
         return new Membership(voters, outgoingVoters, learners, learnersNext, witnesses, autoLeave, isNeeded);
     }
@@ -331,7 +331,7 @@ public final class Membership {
         return witnesses;
     }
 
-    /** Returns whether each majority of these voters contains at least one voter that is not a witness, and so stores payloads. */
+    /** Returns whether each majority of these voters contains at least one voter that stores payloads (a non-witness). */
     static boolean storesPayload(final int[] voters, final int[] witnesses) {
         return 2 * NodeIds.sharedCount(voters, witnesses) <= voters.length;
     }
@@ -353,7 +353,7 @@ public final class Membership {
         }
         for (final int id : learnersNext) {
             require(NodeIds.contains(outgoingVoters, id), "only an outgoing voter can become a learner: nodeId=" + id);
-            require(!NodeIds.contains(voters, id), "a voter that stays cannot become a learner: nodeId=" + id);
+            require(!NodeIds.contains(voters, id), "an incoming voter cannot become a learner: nodeId=" + id);
         }
         for (final int id : witnesses) {
             require(isVoter(id), "only a voter can be a witness: nodeId=" + id);

@@ -1,7 +1,7 @@
 package io.balsa.consensus.quorum;
 
 /**
- * The majority of one set of voters, which is more than half of them (Raft paper, sections 5.2 and 5.3).
+ * Computes majority decisions for one set of voters. A majority is more than half of the voters (Raft paper, sections 5.2 and 5.3).
  *
  * <p>An empty set of voters always counts as agreeing. The outgoing half of a {@link JointQuorum} is empty if the membership is not joint.
  * A cluster always has voters, because {@link io.balsa.consensus.membership.MembershipChanger} never removes all of them.
@@ -26,7 +26,8 @@ public final class MajorityQuorum {
      * <p>This is the lower median: the highest value that a majority of the values reaches or exceeds. For the usual numbers of
      * voters, it is found with a fixed sequence of minimum and maximum operations. For other numbers, the values are sorted.
      *
-     * @param indexes one index per voter from position 0 on, not negative, 0 if not known; the method may change the order
+     * @param indexes the first {@code count} elements hold one index per voter. An index is never negative, and is 0 if not known. The
+     *     method may reorder these elements
      * @param count number of voters, from 0 to {@code indexes.length}
      */
     public static long committedIndex(final long[] indexes, final int count) {

@@ -5,7 +5,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Byte layout of a page of the tree. Slots are in key order and grow upwards. Cells are in any order and grow downwards.
+ * Byte layout of a page of the tree. Slots are in key order, and are added from the start of the page. Cells are in any order, and are
+ * added from the end of the page.
  *
  * <pre>
  *   0       1       2        4        6        8        10       12              16

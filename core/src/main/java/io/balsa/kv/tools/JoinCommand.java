@@ -59,15 +59,15 @@ final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--advertise",
             paramLabel = "ADDRESS",
-            description = "Address at which others reach the new node, as HOST or HOST:PEER_PORT:CLIENT_PORT; default:"
-                    + " the address from which this machine reaches the members, with free ports from "
-                    + ClusterStart.DEFAULT_FIRST_PORT + " on.")
+            description = "Address at which others reach the new node, as HOST or HOST:PEER_PORT:CLIENT_PORT. Default"
+                    + " host: the address from which this machine reaches the members. Default ports: free ports,"
+                    + " starting at " + ClusterStart.DEFAULT_FIRST_PORT + ".")
     private @Nullable String advertise;
 
     @Option(
             names = "--node-id",
             paramLabel = "ID",
-            description = "Id of the new node; default: an unused one. With TLS, the id in its certificate.")
+            description = "Id of the new node; default: an unused id. With TLS, give the id from its certificate.")
     private int nodeId;
 
     @Option(
@@ -165,7 +165,7 @@ final class JoinCommand implements Callable<Integer> {
         final TlsConfig tls = given.tls();
         if (tls.mode() != TlsMode.OFF && nodeId == 0) {
             throw new IllegalArgumentException(
-                    "a node with TLS needs the id that its certificate names; add --node-id");
+                    "with TLS, the node id must match the node's certificate; give that id with --node-id");
         }
         ClusterTls.useForJoined(tls);
         final Seed seed = askSeeds(settings.containsKey("cluster.id") ? given.clusterId() : 0);
@@ -270,8 +270,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the address of this machine. The address that the user gave for the cluster may be a tunnel or a local port, which says
-     * nothing about how members reach this machine. So this method prefers the local address of the route to another member.
+     * Returns the address from which this machine reaches another member. Uses the seed address only if there is no other member. The seed
+     * address may be a tunnel or a local port, so it may not show how members reach this machine.
      */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
@@ -280,7 +280,7 @@ final class JoinCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new ClusterException(
                     "this machine cannot reach a member: address=" + other + ", cause=" + e
-                            + "; correct the network, or name the address of this machine with --advertise",
+                            + "; correct the network, or give the address of this machine with --advertise",
                     e);
         }
     }
@@ -308,13 +308,13 @@ final class JoinCommand implements Callable<Integer> {
     static void requireOwnAddress(final Member node, final List<String> members) {
         if (members.contains(node.clientAddress())) {
             throw new IllegalArgumentException("another member already has this address: advertise=" + node.address()
-                    + "; name the address of this machine, or remove that member first");
+                    + "; give the address of this machine with --advertise, or remove that member first");
         }
         if (OwnHost.isLoopbackEverywhere(node.clientAddress())
                 && !members.stream().allMatch(OwnHost::isLoopbackEverywhere)) {
             throw new IllegalArgumentException(
                     "other machines cannot connect to this address: advertise=" + node.address() + ", members="
-                            + members + "; name an address in their network, or omit --advertise");
+                            + members + "; use an address in the members' network, or omit --advertise");
         }
     }
 
@@ -345,7 +345,7 @@ final class JoinCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new ClusterException(
                     "the new node could not be reached: advertise=" + advertised.address() + ", bind=" + bound.address()
-                            + ", cause=" + e + "; name an address of this machine that is reachable from here, too",
+                            + ", cause=" + e + "; advertise an address at which this machine can also reach itself",
                     e);
         }
     }

@@ -40,7 +40,7 @@ final class NodesElsewhere {
                 .findFirst()
                 .ifPresent(directory -> {
                     throw new ClusterException("another copy of this folder is in use: folder=" + cluster.folder()
-                            + ", running in=" + directory + "; name that folder with --dir, or stop its nodes first");
+                            + ", running in=" + directory + "; select that copy with --dir, or stop its nodes first");
                 });
     }
 

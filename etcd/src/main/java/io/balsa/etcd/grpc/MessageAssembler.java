@@ -25,9 +25,9 @@ final class MessageAssembler {
     private int messageBytes;
 
     /**
-     * Number of bytes of the latest request that count against the memory limit. Only requests longer than one frame count. The bytes count
-     * until the next request or the end of the call, because the node keeps the request until it answers. For calls that are expected to
-     * wait long, {@link #age} stops the counting earlier.
+     * Number of bytes of the latest request that count against the memory limit. A request is counted only if it is longer than one frame.
+     * The node keeps a request until it has answered, so the bytes stay counted until the next request or the end of the call. If the call
+     * is expected to wait for a long time, {@link #age} stops counting them earlier.
      */
     private int countedBytes;
 
@@ -39,7 +39,7 @@ final class MessageAssembler {
     }
 
     /**
-     * Takes bytes up to the end of a request.
+     * Reads bytes from {@code data}, and stops at the end of the current request.
      *
      * @return the request, or null if it is not complete yet
      * @throws io.grpc.StatusRuntimeException if the request is too long or cannot be decompressed, or there is no memory for it
