@@ -213,7 +213,7 @@ final class RequestDispatcher {
                     connection,
                     RefusalReason.VERSION_MISMATCH,
                     "client protocol version not supported: client=" + clientVersion + ", node="
-                            + MessageHeaderDecoder.SCHEMA_VERSION + "; use a client of the node's release");
+                            + MessageHeaderDecoder.SCHEMA_VERSION + "; use a client from the same release as the node");
         }
         if (clusterId != ANY_CLUSTER && clusterId != config.clusterId()) {
             return refuse(
@@ -239,8 +239,9 @@ final class RequestDispatcher {
         refuse(
                 connection,
                 RefusalReason.FRAME_TOO_LARGE,
-                "frame too large: limit of a command=" + config.maxCommandBytes() + ", limit of the frame="
-                        + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send a smaller request");
+                "frame too large: limit of a command=" + config.maxCommandBytes() + " bytes, limit of a frame="
+                        + config.connectionBufferBytes() + " bytes, nodeId=" + config.nodeId()
+                        + "; send a smaller request");
     }
 
     /**

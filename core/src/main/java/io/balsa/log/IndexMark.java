@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link TwoSlotFile} that stores an index of the log, so that the node still knows it after a restart. The file is created with the data
- * directory and holds 0 until an index, the <em>mark</em>, is set. Because the file always exists, the node notices its loss, and setting a
- * mark needs no new disk space.
+ * directory and holds 0 until an index, the <em>mark</em>, is set. So a missing file means damage, not an unset mark. Setting a mark needs
+ * no new disk space.
  *
  * <p>Threading: immutable; each mark has one writing thread. Errors: {@link IOException}, and {@link StorageException} for a damaged file.
  */
@@ -92,7 +92,9 @@ final class IndexMark {
         }
     }
 
-    /** Keeps the file of a mark open. So the node can set the mark even if the process has no file descriptor and no direct memory left. */
+    /**
+     * Keeps the file of a mark open. So the node can set the mark even if the process has run out of file descriptors and direct memory.
+     */
     static final class Writer implements AutoCloseable {
         private final TwoSlotFile file;
         private final StorageIdentity identity;
@@ -133,7 +135,7 @@ final class IndexMark {
             }
         }
         if (newest == null) {
-            throw Damage.at(file.path(), 0, "a stored log index", "bytes that fail their checksum");
+            throw Damage.at(file.path(), 0, "a stored log index", "bytes with a wrong checksum");
         }
         return newest;
     }

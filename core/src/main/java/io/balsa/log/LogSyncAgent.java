@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Only one sync runs at a time, even if the consensus thread also calls {@code doWork}. Neither thread waits for the other's sync.
  *   <li>When {@link #completedSequence()} reaches {@code n}, everything stored and appended before {@code request(n)} is durable.
  *       {@link SyncPolicy} defines what durable means. The {@code wakeup} callback runs after that.
- *   <li>The agent never misses a request if {@code wake} is called after it. The sync thread first marks itself as idle and then checks for
- *       requests once more. The consensus thread first stores the request and then reads that mark. All these accesses are volatile.
+ *   <li>The agent never misses a request if {@code wake} is called after {@code request}. The sync thread first marks itself as idle and
+ *       then checks for requests once more. The consensus thread first stores the request and then reads that mark. All these accesses are
+ *       volatile.
  *   <li>A request costs one volatile store. A {@code wake} costs a few volatile loads, and a system call only if the thread is parked.
  * </ul>
  *
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * {@code wakeup} callback runs. A failed sync is never retried: the kernel may have dropped the data, and a later sync would still succeed.
  */
 public final class LogSyncAgent implements Agent {
-    /** A sync that takes longer counts as slow. Disks usually need a tenth of this time. */
+    /** A sync that takes longer counts as slow. A typical sync takes about a tenth of this time. */
     public static final long SLOW_SYNC_NS = 10_000_000L;
 
     /**

@@ -19,17 +19,17 @@
  * <h2>Both ends of the log</h2>
  *
  * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
- * entries at the end. Entries at the start are removed in whole segments. The <em>appender</em>, which is the thread that appends entries,
- * stops using these segments at once. The segment agent first updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the
+ * entries at the end. Entries at the start are removed in whole segments. The thread that appends entries (the <em>appender</em>) stops
+ * using the removed segments at once. The segment agent first updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the
  * files, one step at a time. After a snapshot is installed, a single durable write of the manifest replaces the log. The manifest then
  * names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows which segments belong to the log
  * ({@link io.balsa.log.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. Recovery needs the zeroes to recognize sectors that were never
  * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
- * instead ({@link io.balsa.log.StaleSectors}). The checksums need 1/128 of the file's size. For recovery,
- * {@link io.balsa.log.SegmentImage} returns each unchanged sector as zeroes. An old entry has a lower index, so it cannot be mistaken for
- * a new entry. Other readers never see the old bytes, because they stop at the end of the written entries.
+ * instead ({@link io.balsa.log.StaleSectors}). The checksums need 1/128 of the file's size. If a sector still matches its checksum,
+ * recovery reads it as zeroes ({@link io.balsa.log.SegmentImage}). An old entry has a lower index, so it cannot be mistaken for a new
+ * entry. Other readers never see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
@@ -41,8 +41,8 @@
  * running sync has ended. Other threads sync files, too, so two syncs of one file can overlap:
  *
  * <ul>
- *   <li>The header of a segment is written after the previous segment is durable. The appender or a reader may do this, while the sync
- *       thread is still syncing the previous segment.
+ *   <li>The header of a segment is written after the previous segment is durable. The appender or a reader may write the header while the
+ *       sync thread is still syncing the previous segment.
  *   <li>The segment agent syncs the manifest each second. The appender may change and sync the manifest at the same time.
  * </ul>
  *
@@ -66,9 +66,9 @@
  *                    manifest; then delete files that do not belong to the log
  * </pre>
  *
- * <p>Recovery writes the entries after the manifest's durable index again, because their sync may have failed. After a failed sync, the
- * page cache of Linux may hold bytes that are marked as saved, but are not on the disk. The next process would read them, and a sync alone
- * would not write them.
+ * <p>Recovery rewrites the entries that follow the manifest's durable index, because their sync may have failed. After a failed sync, the
+ * page cache of Linux may hold bytes that are marked as saved, but are not on the disk. The restarted node would read these bytes from the
+ * cache, but a sync alone would not write them to the disk.
  *
  * <p>The manifest is updated after each sync, before the sync is reported. The update is a single write to memory that is shared with the
  * page cache ({@link io.balsa.disk.DiskWord}). The alternatives are slower: a {@code write} system call would delay the next sync, and
@@ -80,7 +80,8 @@
  * overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares this method with two alternatives:
  *
  * <ul>
- *   <li>A mapping with {@code msync} is much slower. It also reports a full or broken disk only later, as an {@code InternalError}.
+ *   <li>A memory-mapped file with {@code msync} is much slower. It also reports a full or broken disk only later, as an
+ *       {@code InternalError}.
  *   <li>Direct writes are slightly faster for small syncs, but not for larger ones. Direct writes must write the last block again with
  *       every batch. They also bypass the page cache, from which the node sends entries to followers and applies commands.
  * </ul>
@@ -93,12 +94,13 @@
  *   <li>After a power cut, the manifest is at most a second old. Every entry up to its durable index must be valid, too. After that index,
  *       valid entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
  *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
- *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. A damaged entry
- *       of that second counts as torn if it is the last entry, or if a piece of it contains only zeroes. In a reused file, it also counts
- *       as torn if one of its sectors equals the old content. The node reports what it removed ({@link io.balsa.log.CutTail}).
+ *   <li>So recovery cannot always distinguish damage from a torn write. This affects the entries that were written in the last second
+ *       before a power cut. If one of these entries is damaged, it counts as torn if it is the last entry, or if a piece of it contains
+ *       only zeroes. In a reused file, it also counts as torn if one of its sectors still has the old content. The node reports what it
+ *       removed ({@link io.balsa.log.CutTail}).
  *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
- *       For that, the payload must have the next index and term, and lie exactly at the place of a torn write. This can only affect
- *       applications whose commands contain entries of a Balsa log.
+ *       This happens only if the entry in the payload has the next index and term, and lies exactly at the place of a torn write. This can
+ *       only affect applications whose commands contain entries of a Balsa log.
  *   <li>If a disk confirms a sync but loses the data, recovery notices the loss only if the disk has kept the update of the
  *       manifest.
  * </ul>

@@ -3,7 +3,7 @@ package io.balsa.network;
 /**
  * The address at which the other members reach a member.
  *
- * @param nodeId id of the member, from 1
+ * @param nodeId id of the member, 1 or higher
  * @param host host name or IP address; a name is resolved again for every connection
  * @param port its port for other members, 1 to 65535
  */

@@ -66,8 +66,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether this leader has applied all entries of earlier leaders, and its own last entry that activates a command version. If
-     * so, no entry in the log can still activate another version.
+     * Returns whether the active command version is known: no entry in the log can still activate another version. This leader must have
+     * applied all entries of earlier leaders. If it has appended an entry that activates a version, it must have applied that entry, too.
      */
     boolean isInForceKnown() {
         return !apply.isAwaitingRestore()

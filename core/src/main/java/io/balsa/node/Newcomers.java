@@ -54,21 +54,23 @@ final class Newcomers {
                     + "; choose another id, or remove that member first");
         }
         if (settingsOf(nodeId).getBytes(StandardCharsets.UTF_8).length > ClientFrame.MAX_TEXT_LENGTH) {
-            throw new IllegalArgumentException("the addresses of the members are too long for a message: maxBytes="
-                    + ClientFrame.MAX_TEXT_LENGTH + "; write the settings of the new node yourself, and then add it");
+            throw new IllegalArgumentException("the addresses of the members do not fit into one reply: maxBytes="
+                    + ClientFrame.MAX_TEXT_LENGTH
+                    + "; write the new node's settings file yourself, and then run 'balsa cluster add'");
         }
         return nodeId;
     }
 
     private void checkCanWelcome(final Member member) {
         if (addresses.isTooOld(member.nodeId())) {
-            throw new IllegalArgumentException("a member cannot learn the address of a new node: nodeId="
-                    + member.nodeId() + "; start that member with this release, and without peer.version");
+            throw new IllegalArgumentException("a member cannot learn the address of a new node, because the member's"
+                    + " protocol version is too old: nodeId=" + member.nodeId()
+                    + "; restart that member with this release and without peer.version");
         }
         if (member.isWildcard()) {
             throw new IllegalArgumentException(
                     "a new node would not be able to connect to the wildcard address of a member: member=" + member
-                            + "; start that member with the settings advertise and bind");
+                            + "; set 'advertise' and 'bind' for that member, and restart it");
         }
     }
 

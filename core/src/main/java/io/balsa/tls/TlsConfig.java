@@ -136,7 +136,7 @@ public final class TlsConfig {
             }
         }
         throw new IllegalArgumentException(
-                "no such value: tls.mode=" + text + "; use one of " + Arrays.toString(TlsMode.values()));
+                "invalid value: tls.mode=" + text + "; use one of " + Arrays.toString(TlsMode.values()));
     }
 
     private static Path file(final Properties properties, final String key) {

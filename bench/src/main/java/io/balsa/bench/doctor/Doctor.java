@@ -79,8 +79,8 @@ public final class Doctor {
                         : Finding.noisy(
                                 "cores",
                                 found,
-                                "the load and the nodes share the cores: compare only"
-                                        + " ratios within a run, and branches" + " with bench ab"));
+                                "the load generator and the nodes share the cores: compare figures only within one"
+                                        + " run; to compare two branches, use bench ab"));
     }
 
     private void governor() {
@@ -123,7 +123,7 @@ public final class Doctor {
                     subject, "unknown", "this kernel does not report waiting tasks; it was built without CONFIG_PSI"));
             return;
         }
-        final String found = String.format(Locale.ROOT, "%.1f%% of the last ten seconds", percent.get());
+        final String found = String.format(Locale.ROOT, "tasks waited %.1f%% of the last 10 s", percent.get());
         findings.add(
                 percent.get() <= MOST_PRESSURE_PERCENT
                         ? Finding.good(subject, found)
@@ -162,15 +162,15 @@ public final class Doctor {
         final StallProbe.Stalls stalls = StallProbe.run(data, durationNs);
         final String found = String.format(
                 Locale.ROOT,
-                "stalled %.1f%% of the time, at most %.0f ms%s",
+                "stalled %.1f%% of the time, longest stall %.0f ms%s",
                 PERCENT * stalls.share(),
                 stalls.longestNs() / NS_PER_MS,
-                stalls.capped() ? ", at intervals of 100 ms" : "");
+                stalls.capped() ? ", stalls repeat every 100 ms" : "");
         final String advice = stalls.capped()
-                ? "the host limits processor time and causes the highest latencies under load: compare only ratios"
-                        + " within a run"
-                : "cores and disk delay each other, or other programs are running: the machine causes the highest"
-                        + " latencies under load";
+                ? "the host limits processor time, and this limit will cause latency peaks under load: compare figures"
+                        + " only within one run"
+                : "the cores and the disk delay each other, or other programs are running: these stalls will cause"
+                        + " latency peaks under load";
         findings.add(
                 stalls.share() <= MOST_STALLED
                         ? Finding.good("busy cores and disk", found)
@@ -185,7 +185,7 @@ public final class Doctor {
                         ? Finding.unfit(
                                 "disk of the data",
                                 found,
-                                "a sync does not reach a disk: choose a directory on a real disk with --data-dir")
+                                "this file system is in memory: choose a directory on a real disk with --data-dir")
                         : Finding.good("disk of the data", found));
     }
 

@@ -59,7 +59,7 @@ public enum BenchSetting {
     KNEE_OBJECTIVE_MS("knee.objective.ms", Kind.OBJECTIVE, "0"),
     /** First rate of the search for the knee, in commands per second. */
     KNEE_FROM("knee.from", Kind.COUNT, "1000"),
-    /** Measured duration of each rate in the search for the knee. */
+    /** How long each rate is measured in the search for the knee. */
     KNEE_SECONDS("knee.seconds", Kind.SECONDS, "5"),
     /** Where the nodes run: each in its own process, or all in this JVM. */
     CLUSTER_FORM("cluster.form", Kind.FORM, "processes"),
@@ -79,8 +79,8 @@ public enum BenchSetting {
     /** Fixed values for parameters of the benchmarks. A parameter that is not listed runs with all values that the benchmark declares. */
     JMH_PARAMETERS("jmh.parameters", Kind.LISTS, "size=3; payloadBytes=256; payloadLength=256"),
     /**
-     * Whether a benchmark that allocates fails the run. Such a benchmark is first measured again several times. If it still allocates, it
-     * also runs under a profiler, which shows where it allocates.
+     * Whether the run fails if a benchmark allocates memory. Before the run fails, that benchmark is repeated several times. If it still
+     * allocates, it also runs under a profiler, which shows where it allocates.
      */
     JMH_GATE("jmh.gate", Kind.FLAG, "false"),
     /** JVMs started per benchmark. */
@@ -132,15 +132,15 @@ public enum BenchSetting {
         SECONDS("a positive number of seconds"),
         NUMBER("a whole number, 0 or more"),
         COUNT("a whole number, 1 or more"),
-        COUNTS("whole numbers of 1 or more, separated by commas, or nothing"),
+        COUNTS("a comma-separated list of positive whole numbers, or an empty value"),
         ARRIVALS("constant or poisson"),
         PERCENTILE("a number above 0 and below 100"),
-        OBJECTIVE("0 or more milliseconds, or nothing"),
+        OBJECTIVE("a number of milliseconds (0 or more), or an empty value"),
         FORM("processes or in-process"),
         FLAG("true or false"),
         PATTERN("a regular expression"),
-        LISTS("name=value, value separated by ;, or nothing"),
-        BENCHMARKS("Class.method{key=value, key=value}@sample separated by ;"),
+        LISTS("a list such as 'size=3,5; batch=16', or an empty value"),
+        BENCHMARKS("a list such as 'Class.method; Class.method{key=value, key=value}@sample'"),
         MINUTES("a positive number of minutes");
 
         private final String words;

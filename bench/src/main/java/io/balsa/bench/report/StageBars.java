@@ -9,8 +9,8 @@ import java.util.Locale;
 
 /**
  * Draws bars that show how long commands spend in each stage. Each load has one waterfall chart for typical commands and one for the
- * slowest 1%. Each chart has its own scale. Further bars show the share of each stage in groups of commands, from the fastest half to the
- * slowest 0.1%.
+ * slowest 1%. Each chart has its own scale. Further bars show each stage's share of the total time, with one bar for each group of
+ * commands. The groups range from the fastest half to the slowest 0.1%.
  */
 final class StageBars {
     private StageBars() {}

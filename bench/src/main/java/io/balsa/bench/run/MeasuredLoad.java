@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The results of one load level. They are not yet compared with the time that the hardware alone needs for a commit.
  *
  * @param startSeconds start of the measured part, counted from the start of the run
- * @param hiccups how late sleeping threads of this JVM woke up in the measured part
+ * @param hiccups wake-up delays of this JVM's sleeping threads in the measured part
  * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
  *     report it
  * @param used resources that the cluster used in the measured part
@@ -42,7 +42,8 @@ public record MeasuredLoad(
     private static final double NS_PER_US = 1e3;
 
     /**
-     * Returns the record of this load. The record compares the latencies with the limit from the machine probe that is nearest in time.
+     * Returns the record of this load. The record compares the latencies with the time that the hardware alone needs for a commit. That
+     * time comes from the machine probe that ran closest to this load.
      *
      * @param here whether the nodes ran on the machine that was probed
      */

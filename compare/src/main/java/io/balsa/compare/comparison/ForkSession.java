@@ -121,8 +121,8 @@ final class ForkSession {
                 throw new IOException(
                         "stopped, because a fork hangs and later forks would probably hang, too: benchmark="
                                 + contest.plan().key()
-                                + "; the failure above shows where; repair the benchmark or leave it out, or choose longer"
-                                + " iterations if it is only slow");
+                                + "; the failure above shows where the fork hangs. Repair or exclude this benchmark."
+                                + " If it is only slow, choose longer iterations");
             }
         }
         if (block == 0 && failures == run) {

@@ -55,8 +55,8 @@ public final class ForkRunner {
     }
 
     /**
-     * Creates a runner. A started fork counts as stuck if the runner's wait exceeds a time limit. The limit is ten times the fork's
-     * planned duration, plus {@code morePatience}.
+     * Creates a runner. A started fork counts as stuck if the runner must wait for it longer than a time limit. The limit is ten times the
+     * fork's planned duration, plus {@code morePatience}.
      */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;

@@ -5,9 +5,10 @@ import java.util.Arrays;
 /**
  * Detects whether values form two groups. This happens if the JIT compiler produces two different versions of the code in different forks.
  *
- * <p>The values are split at the point that gives the narrowest groups. There are two groups if Ashman's D is above {@value #APART}. D is the
- * distance between the means of the groups, divided by their mean standard deviation. If all values come from one normal distribution, D is
- * about 2.7. Each group must contain at least a fifth of the values, so a short disturbance of the machine does not count as a group.
+ * <p>The values are split at the point that gives the smallest variance within the groups. There are two groups if Ashman's D is above
+ * {@value #APART}. D is the distance between the means of the groups, divided by their mean standard deviation. If all values come from one
+ * normal distribution, D is about 2.7. Each group must contain at least a fifth of the values, so a short disturbance of the machine does
+ * not count as a group.
  *
  * @param gap distance between the means of the groups
  * @param slower share of the values in the upper group

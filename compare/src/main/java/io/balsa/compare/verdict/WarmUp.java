@@ -21,9 +21,9 @@ public record WarmUp(Kind kind, int settledAt) {
     public enum Kind {
         /** The speed was constant from the first iteration on. */
         FLAT,
-        /** The fork became faster, and had its final speed before the measurement. */
+        /** The fork became faster, and reached its final speed before the measurement began. */
         WARMED_UP,
-        /** The fork became slower, and had its final speed before the measurement. */
+        /** The fork became slower, and reached its final speed before the measurement began. */
         SLOWED_DOWN,
         /** The speed changed during the measurement. */
         NOT_SETTLED

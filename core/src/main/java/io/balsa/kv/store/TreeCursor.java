@@ -91,8 +91,8 @@ public final class TreeCursor {
     }
 
     /**
-     * Counts the entries from the current entry up to but excluding a bound. Needs only one search per page. The position is then
-     * undefined.
+     * Counts the entries from the current entry up to but excluding a bound. Needs only one search per page. After this call, the position
+     * of the cursor is undefined.
      *
      * @param length length of the bound in bytes; 0 means no bound
      */

@@ -35,8 +35,8 @@ import io.balsa.statemachine.StateMemory;
  * accepts none.
  *
  * <p>If the disk has no room for a snapshot, the node deletes entries and older snapshots in the same way. It also deletes the empty files
- * that the log keeps for reuse. If the node was taking that snapshot itself, it then tries once more to write the snapshot. If a received
- * snapshot did not fit, the node takes a snapshot of its own. It can then delete more entries before the leader's next offer.
+ * that the log keeps for reuse. If the node's own snapshot did not fit, the node then tries once more to write it. If a received snapshot
+ * did not fit, the node takes a snapshot of its own. The node can then delete more entries before the leader offers its snapshot again.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -166,9 +166,9 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Handles a tick. In two cases, a snapshot is needed even if no new entries arrive, and this method requests it. First, snapshots were
-     * damaged, so there is a gap between the newest snapshot and the start of the log. The request is repeated while the gap remains.
-     * Second, the log has filled the disk.
+     * Handles a tick. In two cases, a snapshot is needed even if no new entries arrive, and this method requests it. In the first case,
+     * damaged snapshots have left a gap between the newest intact snapshot and the start of the log. The request is repeated while the gap
+     * remains. In the second case, the log has filled the disk.
      */
     void tick() {
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
@@ -404,8 +404,8 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Removes the entries from an index on, so that the log no longer seems to contain the last entry of the received snapshot. This is
-     * possible only while a leader is known.
+     * Removes the entry at the snapshot's index and all later entries. Otherwise, the log could seem to contain the last entry of the
+     * received snapshot. Entries can be removed only while a leader is known.
      */
     private boolean tryRemoveEntriesFrom(final long index) {
         if (index > raft.lastIndex()) {

@@ -54,7 +54,7 @@ final class MessageField {
                     .unreflect(component.getAccessor())
                     .asType(MethodType.methodType(Object.class, Record.class));
         } catch (final IllegalAccessException e) {
-            throw new IllegalStateException("no access to the component: name=" + component, e);
+            throw new IllegalStateException("cannot access a record component: name=" + component, e);
         }
     }
 
@@ -86,7 +86,7 @@ final class MessageField {
         try {
             return (Object) getter.invokeExact(message);
         } catch (final Throwable e) {
-            throw new IllegalStateException("a component cannot be read: name=" + name, e);
+            throw new IllegalStateException("cannot read a record component: name=" + name, e);
         }
     }
 

@@ -172,13 +172,14 @@ final class BenchmarkSection {
         html.append("<div class=\"charts pair\">\n");
         figure(
                 html,
-                strips.caption() + ", less is better; line: median, hollow mark: outlier",
+                strips.caption() + ". Less is better. A line is a median, and a hollow mark is an outlier.",
                 strips.render(armA, armB));
         final ForkPairs pairs = benchmark.pairs();
         if (pairs != null) {
             figure(
                     html,
-                    "Pairs: " + armB + " against " + armA + ", by block; up is slower; line: estimate, grey: margin",
+                    "Pairs: " + armB + " against " + armA + " in each block. Higher means slower."
+                            + " The line is the estimate, and the grey area is the margin.",
                     new PairPlot(benchmark, pairs).render(armA, armB));
         }
         html.append("</div>\n<div class=\"charts trio\">\n");
@@ -190,7 +191,8 @@ final class BenchmarkSection {
         if (processor.hasData()) {
             figure(
                     html,
-                    "Processor time against wall time, " + benchmark.unit().name() + "; dashed line: both are equal",
+                    "Processor time against wall time, " + benchmark.unit().name()
+                            + ". On the dashed line, both times are equal.",
                     processor.render());
         }
         html.append("</div>\n");
