@@ -99,7 +99,8 @@ final class BaselineRun {
         final Baseline then = Baseline.load(suite.results(), baseline, suite.environment());
         then.environment()
                 .differencesTo(suite.environment())
-                .forEach(difference -> System.out.println("WARNING: differs from the baseline: " + difference));
+                .forEach(difference ->
+                        System.out.println("WARNING: changed since the baseline was saved: " + difference));
         final Optional<Arm> earlier = builds.find(then, "A");
         if (earlier.isPresent()) {
             return () -> inTurns(suite, builds, earlier.get());
@@ -158,7 +159,7 @@ final class BaselineRun {
                 new Comparison(directory, suite, startedAt, noise(suite.results(), suite.environment()), plan);
         final double seconds = plan.secondsOf(count);
         System.out.print(PlanText.of(plan));
-        System.out.printf("%d forks of each, about %.0f s, results in %s%n", count, seconds, directory.path());
+        System.out.printf("%d forks per benchmark, about %.0f s, results in %s%n", count, seconds, directory.path());
         final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
         final ComparisonRecord begun = then == null ? null : comparison.begin(then, arm, count);
         final List<ForkRecord> forks = comparison.run(arm, count, progress);

@@ -27,7 +27,7 @@ final class RegressionFlames {
 
     /**
      * Writes the graphs into the comparison's directory, and adds links to the comparison's page. If that fails, the method prints a
-     * message. The verdicts stay the same.
+     * message. Such a failure does not affect the verdicts.
      *
      * @param plans the benchmarks that were compared
      */
@@ -53,11 +53,14 @@ final class RegressionFlames {
         try {
             ComparisonPage.write(SavedComparison.read(directory.path()));
         } catch (final IOException e) {
-            System.out.println("the report could not link the flame graphs: " + Main.reason(e));
+            System.out.println("cannot add the flame graph links to the report: " + Main.reason(e));
         }
     }
 
-    /** Returns the events to profile in order to explain why a benchmark became worse. The list is empty if the benchmark is not worse. */
+    /**
+     * Returns what to profile for a benchmark that became worse: processor time, allocation or both. The list is empty if the benchmark
+     * is not worse.
+     */
     static List<ProfileEvent> worse(final ComparisonRecord found, final String key) {
         final boolean isSlower = found.verdicts().stream()
                 .anyMatch(verdict -> verdict.outcome() == Outcome.REGRESSED && isOf(verdict.key(), key));

@@ -95,7 +95,7 @@ final class CallbackRequest extends Request {
         pool.give(this);
     }
 
-    /** Calls the handler. Its exceptions must not reach the client, because the client also serves other callers. */
+    /** Calls the handler. An exception from the handler must not stop the client, because the client also serves other callers. */
     private void tell(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int bodyLength) {
         final ReplyHandler caller = handler;
         // Clear the field before calling the handler, so that the handler is not called again even if it throws an

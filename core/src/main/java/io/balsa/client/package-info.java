@@ -19,8 +19,8 @@
  * ({@link io.balsa.gateway.CommandOrder}), and only from the newest connection of the session.
  *
  * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader for the commit index. It
- * answers when it has applied the log up to that index (section 6.4). So every read reflects all commands that were acknowledged before it,
- * on any node. If the caller chooses a {@link io.balsa.client.ReadMode} other than the default, a node may answer without asking other
+ * answers when it has applied the log up to that index (section 6.4). So a read on any node reflects all commands that were acknowledged
+ * before the read. If the caller chooses a {@link io.balsa.client.ReadMode} other than the default, a node may answer without asking other
  * nodes.
  *
  * <p>Three classes are for operators. {@link io.balsa.client.StatusProbe} requests the status of one node.
@@ -29,7 +29,8 @@
  *
  * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
  * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. The default
- * implementation of the port is in {@code io.balsa.gateway}. Such a program must use the class path, not the module path.
+ * implementation of the port is in {@code io.balsa.gateway}. A program that implements the port must use the class path, not the module
+ * path.
  *
  * <p>The protocol is described in {@code client.xml}.
  */

@@ -100,7 +100,7 @@ public final class KvPagedRead {
     }
 
     /**
-     * Reads all records, and waits for them.
+     * Reads all records. Blocks until the result is complete.
      *
      * @param queries executes a query and waits for the response
      * @throws KvException with {@link KvStatus#COMPACTED} if the revision was compacted, or the store changes faster than it can be read
@@ -141,8 +141,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes to the value of the last record. The value stays truncated if a single transaction has both set and replaced it:
-     * a read at that revision finds only the replacement.
+     * Adds the next bytes to the value of the last record. The value stays truncated if one transaction has set the key twice and this is
+     * the first value. A read at that revision finds only the later value.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;

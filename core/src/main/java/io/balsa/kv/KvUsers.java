@@ -105,7 +105,7 @@ public final class KvUsers {
     }
 
     /**
-     * Sets the password of a user, who keeps the current roles. If the user does not exist, creates it without roles.
+     * Sets the password of a user. The user's roles do not change. If the user does not exist, creates it without roles.
      *
      * @param password the new password; null if the user must use a client certificate instead of a password
      */
@@ -140,7 +140,7 @@ public final class KvUsers {
     }
 
     /**
-     * Enables the rights. From now on, each request needs a user.
+     * Enables the rights. From now on, each request must come from a known user.
      *
      * @throws KvException if no user has the role {@link KvRights#ROOT} and a password
      */

@@ -65,7 +65,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            // Use the first intact slot. Slot 0 holds at least the last completed write, unless it is damaged.
+            // Use the first intact slot. If slot 0 is intact, it holds the last completed write or a newer one.
             for (int slot = 0; slot < TwoSlotFile.SLOTS; slot++) {
                 file.read(slot, record);
                 if (record.holds(OriginMarkDecoder.TEMPLATE_ID, header)) {

@@ -37,7 +37,10 @@ import org.jspecify.annotations.Nullable;
 final class SegmentAllocator {
     /** Minimum bytes to prepare per step: about 1 ms of work. With this size, {@link StaleSectors} writes whole pages of checksums. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
-    /** Maximum bytes to prepare per step. Equals the most that one sync writes by default, so the spare keeps up with a full load. */
+    /**
+     * Maximum bytes to prepare per step. By default, one sync writes at most this much. So the spare is ready in time, even under full
+     * load.
+     */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
     /** Number of steps to skip after a failure. The pause lasts some seconds on an idle node, and less than a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
@@ -55,7 +58,10 @@ final class SegmentAllocator {
 
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
-    /** The spare segment that the log took last, or null after {@code cut} has truncated the log. See {@link #isNextAllowed}. */
+    /**
+     * The segment that the log most recently took from this allocator, or null after {@code cut} has truncated the log. See
+     * {@link #isNextAllowed}.
+     */
     private volatile @Nullable LogSegment taken;
 
     private @Nullable DiskFile unfinished;
@@ -139,8 +145,9 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns whether the spare may be created. A spare has no header, and only the last file may lack one. So the previous segment must
-     * already have its header. The caller cannot check this in advance, because the log may move to another segment at any time.
+     * Returns whether the spare may be created. A spare has no header, and only the last file of the log may be without a header. So the
+     * previous segment must already have its header. The caller cannot check this in advance, because the log may move to another segment
+     * at any time.
      */
     private boolean isNextAllowed() {
         final LogSegment last = taken;
@@ -232,7 +239,7 @@ final class SegmentAllocator {
     private StorageException unmakable(final IOException e) {
         discardUnfinished();
         return StorageException.of(
-                "the next log segment of " + segmentBytes + " bytes cannot be created", directory, e);
+                "the next log segment (" + segmentBytes + " bytes) cannot be created", directory, e);
     }
 
     /**
@@ -240,7 +247,7 @@ final class SegmentAllocator {
      * their files becomes the new spare, see {@link SuffixCut}. No other spare may be created between these steps, because the next spare
      * gets the number of the first removed segment.
      *
-     * @param sequence number of the segment; it must hold the record of the cut
+     * @param sequence number of the segment; its header page must already contain the record "cut from here"
      * @param lastIndex last index that the segment keeps
      * @param later the segments after that segment, at least one
      */
@@ -291,7 +298,7 @@ final class SegmentAllocator {
         taken = only;
     }
 
-    /** Closes the spare. Does not delete its file if the spare is complete, because the log needs that disk space after a restart. */
+    /** Closes the spare. If the spare is complete, its file is kept, because the log needs that disk space after a restart. */
     synchronized void close() {
         releaseSpare();
         discardUnfinished();
@@ -438,7 +445,7 @@ final class SegmentAllocator {
             manifest.segmentMade(nextSequence);
             done = true;
         } catch (final FileSystemException e) {
-            // Opening the directory has failed, not syncing it. So a retry is safe.
+            // The directory could not be opened. No sync has failed, so a retry is safe.
             refused(e);
             return;
         } finally {

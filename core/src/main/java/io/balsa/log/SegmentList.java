@@ -39,7 +39,7 @@ final class SegmentList {
         return current[positionOf(current, index)];
     }
 
-    /** Pins and returns the segment with an entry, or returns null if the entry is no longer in the log. */
+    /** Pins and returns the segment that contains the entry at {@code index}. Returns null if the entry is no longer in the log. */
     @Nullable
     LogSegment pin(final long index) throws IOException {
         LogSegment[] current = segments;
@@ -55,8 +55,8 @@ final class SegmentList {
     }
 
     /**
-     * Returns the first index of the longest sequence of segments that ends with the segment of {@code untilIndex} and fits into
-     * {@code bytes}. The segment of {@code untilIndex} is always included, even if it is too large.
+     * Goes backwards from the segment of {@code untilIndex}, and includes as many segments as fit into {@code bytes}. Returns the first
+     * index of the oldest included segment. The segment of {@code untilIndex} is always included, even if it is too large.
      */
     long firstIndexWithin(final long bytes, final long untilIndex) {
         final LogSegment[] current = segments;
@@ -123,7 +123,7 @@ final class SegmentList {
         return Arrays.copyOfRange(current, kept, current.length);
     }
 
-    /** Removes and returns all segments, and continues with a new one. */
+    /** Replaces all segments with {@code next}, and returns the removed segments. */
     LogSegment[] replaceAll(final LogSegment next) {
         final LogSegment[] current = segments;
         segments = new LogSegment[] {next};

@@ -1,16 +1,16 @@
 package io.balsa.log;
 
 /**
- * Defines when an entry counts as stored, and so what an acknowledgement promises. Hard state, segment headers and the manifest of the log
- * are synced with every policy.
+ * Defines when an entry counts as stored. This determines what an acknowledgement guarantees. Hard state, segment headers and the manifest
+ * of the log are synced with every policy.
  */
 public enum SyncPolicy {
     /**
      * An entry counts as stored after the disk has confirmed a sync. One sync covers all entries that were appended during the previous
      * sync.
      *
-     * <p>Every acknowledged entry survives a power cut of one or all nodes. This requires that the disk keeps what it has confirmed. The
-     * node can restart without a repair.
+     * <p>Every acknowledged entry survives a power cut of one or all nodes. This requires a disk that does not lose data after it has
+     * confirmed a sync. The node can restart without a repair.
      */
     EVERY_BATCH,
     /**

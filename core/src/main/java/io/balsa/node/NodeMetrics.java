@@ -90,7 +90,7 @@ final class NodeMetrics {
         gauge(
                 "balsa_state_compared_index",
                 "Last index at which the state of this node was compared with that of another member, 0 for none. It"
-                        + " stays 0 if the state machine has no hash, or only a slow one.",
+                        + " stays 0 if the state machine has no hash, or if computing the hash is too slow.",
                 counters::comparedIndex);
         gauge(
                 "balsa_writes_rejected",
@@ -152,13 +152,13 @@ final class NodeMetrics {
                 () -> archive.hasFailed() ? 1 : 0);
         gauge(
                 "balsa_archive_lag_seconds",
-                "Time since the archive last contained all entries that this"
-                        + " node had applied, 0 without archive.dir. Less" + " than a second is normal.",
+                "Time since the archive was last up to date, with all entries that this node had applied."
+                        + " Less than a second is normal. It is 0 if archive.dir is not set.",
                 () -> archive.lagNs() / NS_PER_SECOND);
         counter(
                 "balsa_archive_gaps_total",
-                "How often entries were deleted from the log before they were in the archive. The archive cannot"
-                        + " restore the state at the points in time that these entries cover.",
+                "Gaps in the archive. A gap arises if entries are deleted from the log before they are archived."
+                        + " The archive cannot restore the state to a point in time within such a gap.",
                 archive::gapCount);
         gauge("balsa_archive_bytes", "Size of the files of this node in archive.dir.", archive::bytes);
     }
@@ -167,7 +167,8 @@ final class NodeMetrics {
         gauge("balsa_client_connections", "Open client connections.", clients::connections);
         counter(
                 "balsa_client_connections_rejected_total",
-                "Rejected client connections: wrong cluster or version, or connection.max is reached.",
+                "Client connections that this node has rejected, because the cluster or the version was wrong, or"
+                        + " because connection.max was reached.",
                 clients::refused);
         counter(
                 "balsa_client_connections_broken_total",

@@ -19,7 +19,7 @@ final class PartSettings {
 
     private PartSettings() {}
 
-    /** Returns a number of bytes that is enough to store a short reply for every command that the sessions may have in progress. */
+    /** Returns the initial memory for stored replies in bytes: one short reply per command that can be in progress, up to a limit. */
     static long initialReplyBytes(final NodeConfig config) {
         final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
         return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
@@ -34,8 +34,8 @@ final class PartSettings {
     }
 
     /**
-     * Returns the newest command version that the node supports. If {@code peer.version} is set to a protocol without command versions,
-     * the result is 0.
+     * Returns the newest command version that the node supports. The result is 0 if {@code peer.version} selects an old protocol version
+     * that does not support command versions.
      */
     static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
         if (config.isOn(NodeSetting.WITNESS)) {
@@ -46,7 +46,7 @@ final class PartSettings {
                 : 0;
     }
 
-    /** Returns the shortest time without a leader before a node starts an election. The longest time is twice as long. */
+    /** Returns the minimum election timeout. The maximum is twice as long. */
     static long electionTimeoutNs(final NodeConfig config) {
         return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
     }

@@ -10,8 +10,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the times at which commands reach each {@link CommandStage} on the leader. It records every n-th log index in an off-heap ring of
- * samples.
+ * Records the times at which commands reach each {@link CommandStage} on the leader. It takes one sample for every n-th log index, and
+ * stores the samples in an off-heap ring.
  *
  * <p>The duty cycle moves commands in batches. So one call records a stage for all commands up to an index. If the index is the same as in
  * the previous call, the call costs one comparison. Otherwise it costs one clock read, and one memory write per sample. A disabled recorder
@@ -134,9 +134,9 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Skip finished samples, because another thread may be writing them to the file. A finished sample can reach
-        // another stage only if the cluster has a single voter. That voter may answer the client before it sends the
-        // entry to its learners.
+        // Skip finished samples, because another thread may be writing them to the file. A command can reach another
+        // stage after its sample is finished, but only if the cluster has a single voter. That voter may answer the
+        // client before it sends the entry to its learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
             final int offset = offsetOf(number);

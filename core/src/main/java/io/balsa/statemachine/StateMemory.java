@@ -31,8 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The state may use a quarter of the machine's memory, even if the maximum heap size leaves less than that. The machine rarely runs
-     * out of memory as a result, because few programs fill such a large heap.
+     * The state may use a quarter of the machine's memory, even if the maximum heap size leaves less than that. The heap and the state
+     * together could then exceed the memory of the machine. This is rare, because few programs fill such a large heap.
      */
     private static final int LEAST_SHARE = 4;
 
@@ -81,7 +81,7 @@ public final class StateMemory implements AutoCloseable {
      * Returns memory that does not have to be closed, because the garbage collector releases it with the buffer. If the limit for direct memory
      * is reached, the buffer is allocated on the heap.
      *
-     * @param alignment alignment of the address outside the heap, a power of two
+     * @param alignment alignment of the buffer's address, a power of two; ignored for a buffer on the heap
      */
     public static ByteBuffer collected(final int bytes, final int alignment) {
         if (isExhausted(bytes + alignment)) {
@@ -109,11 +109,11 @@ public final class StateMemory implements AutoCloseable {
     }
 
     /**
-     * Computes a limit for memory outside the heap that fits the machine. With a higher limit, Linux could kill the process for lack of
-     * memory, and kill it again after each restart.
+     * Computes how much memory outside the heap the process may use on this machine. With a higher limit, Linux could kill the process for
+     * lack of memory, and kill it again after each restart.
      *
      * @param setBytes limit of the JVM
-     * @param heapBytes maximum length of the heap
+     * @param heapBytes maximum size of the heap
      * @param machineBytes memory of the machine or of the container
      */
     static long limit(final long setBytes, final long heapBytes, final long machineBytes) {

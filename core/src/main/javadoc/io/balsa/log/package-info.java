@@ -1,2 +1,2 @@
-/** When the log of a node counts an entry as stored, and which resources the log uses. */
+/** Settings of a node's log. They define when an entry counts as stored, and which resources the log uses. */
 package io.balsa.log;

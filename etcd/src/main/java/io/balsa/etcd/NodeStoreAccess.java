@@ -124,7 +124,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         }
     }
 
-    /** Access to the store that does not wait until the history is turned on. */
+    /** Sends requests to the store at once, even if the history is not turned on yet. */
     private record WithoutHistory(NodeStoreAccess store) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {

@@ -14,7 +14,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a snapshot of the store as a database of etcd, followed by its hash. It sends only as fast as the client reads.
+ * Sends a snapshot of the store as an etcd database file, followed by the hash of that file. The stream sends only as fast as the client
+ * reads.
  *
  * <p>Threading: any thread.
  */
@@ -46,7 +47,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         try {
             hash = MessageDigest.getInstance("SHA-256");
         } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has this algorithm", e);
+            throw new IllegalStateException("SHA-256 is not available, although Java requires it", e);
         }
     }
 

@@ -18,8 +18,8 @@
  * ({@link io.balsa.bench.probe.RoundTripProbe}).
  *
  * <p>{@link io.balsa.bench.probe.HiccupProbe} measures how late an idle machine wakes a thread. Such a delay is called a <em>hiccup</em>.
- * {@link io.balsa.bench.probe.HiccupWatch} does the same during every load. {@link io.balsa.bench.probe.ProcessorTime} shows
- * how much processor time was withheld from the machine during a load.
+ * {@link io.balsa.bench.probe.HiccupWatch} measures hiccups during every load. {@link io.balsa.bench.probe.ProcessorTime} shows how much
+ * processor time was withheld from the machine during a load.
  */
 @NullMarked
 package io.balsa.bench.probe;

@@ -114,7 +114,7 @@ final class RunTiles {
                     .mapToLong(f -> f.lost() + f.repeated())
                     .sum();
             tile(
-                    "time from leader kill to next commit",
+                    "time from killing the leader to the next commit",
                     Format.seconds(recovery.getAsDouble()) + " s",
                     lost == 0 ? "no command lost or applied twice" : lost + " commands lost or applied twice");
         }

@@ -103,7 +103,7 @@ public final class SnapshotRounds implements AutoCloseable {
 
     private static void onFilled(final AtomicLong answered, final @Nullable String failure) {
         if (failure != null) {
-            throw new IllegalStateException("the store cannot be filled: answer=" + failure);
+            throw new IllegalStateException("a put failed while filling the store: answer=" + failure);
         }
         answered.incrementAndGet();
     }

@@ -19,7 +19,7 @@ public record ComparisonPlan(
     /** Minimum number of pairs of forks that a 95% confidence interval needs. A block runs one pair for each benchmark. */
     private static final int FEWEST_BLOCKS = 6;
 
-    /** Number of verdicts on a benchmark that times single operations: one on its mean, and one on each percentile. */
+    /** Number of verdicts for a benchmark that measures each operation separately: one for the mean, and one for each percentile. */
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
 
     /**

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param unit unit of {@code value} and {@code spread}
  * @param better whether a lower or a higher value is better
  * @param value the number
- * @param spread typical distance between {@code value} and the parts from which it was calculated; {@code null} if there were too few parts
- * @param n number of parts; a part is a single measurement, such as a fork, an interval of a load, or a failover
+ * @param spread how much the single measurements typically differ from {@code value}; {@code null} if there were too few
+ * @param n number of single measurements (parts), such as forks, intervals of a load, or failovers
  */
 public record Figure(
         String metric,
@@ -20,8 +20,8 @@ public record Figure(
         @Nullable Double spread,
         int n) {
     /**
-     * Returns the natural logarithm of the value. This turns ratios into differences. For bytes, 1 is added first, because 0 has no
-     * logarithm. So on this scale, 0 and 0.01 bytes are nearly equal, but 0 and 24 bytes are far apart.
+     * Returns the natural logarithm of the value. This turns ratios into differences. If the unit is bytes, 1 is first added to the value,
+     * because 0 has no logarithm. So on this scale, 0 and 0.01 bytes are nearly equal, but 0 and 24 bytes are far apart.
      */
     double log() {
         return isBytes() ? Math.log1p(value) : Math.log(value);

@@ -79,7 +79,7 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Sets how long the memory of a compacted change is kept: until this many bytes of later changes follow the change. The default is
+     * Delays the release of compacted changes. The memory of a change is kept until the later changes total this many bytes. The default is
      * 0.
      */
     public void delayRelease(final LongSupplier bytes) {
@@ -378,7 +378,7 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Adds a change from a snapshot. The current records must be loaded, and the changes must be added in their order.
+     * Adds a change from a snapshot. The current records must already be loaded, and the changes must be added in their order.
      *
      * @param cell contains the key, followed by the {@link LeafEntry} from before the change
      */
@@ -422,7 +422,7 @@ public final class RevisionStore implements AutoCloseable {
         }
     }
 
-    /** @param payload offset in the page of the entry that the change replaces, or {@link #NO_ENTRY} */
+    /** @param payload offset of the replaced entry within {@code page}, or {@link #NO_ENTRY} */
     private void describe(final UnsafeBuffer page, final int payload, final long version, final long leaseId) {
         if (!isOpen) {
             head.first(version);

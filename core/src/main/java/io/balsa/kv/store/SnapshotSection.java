@@ -3,8 +3,8 @@ package io.balsa.kv.store;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A part of a snapshot: items with a head and a value. The head is short, and is written in one step. The value can be long, and is written
- * in pieces.
+ * A part of a snapshot. It is a list of items, and each item has a head and a value. The head is short, and is written in one step. The
+ * value can be long, and is written in pieces.
  *
  * <p>Threading: the thread that writes the snapshot.
  */

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "  put KEY VALUE, get KEY",
             "  delete KEY, delete-all PREFIX, delete-range START END",
             "  begin ... end           a nested transaction with its own conditions",
-            "  else                    the operations after it run if a condition fails",
+            "  else                    the following operations run if a condition fails",
             "Example: txn if city Lisbon put city Porto delete draft else get city",
             "The exit code is 1 if a condition did not hold."
         })
