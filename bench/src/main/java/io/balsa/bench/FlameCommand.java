@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "Draws flame graphs with async-profiler. By default it profiles benchmarks,"
                     + " each in a separate JVM. The times of these runs are not used for comparisons. With --load it"
                     + " profiles the leader and one follower of a three-node cluster under load. With --tail it shows"
-                    + " only the time of the slowest commits, and how that differs from the whole load.",
+                    + " only what the nodes did during the slowest commits, and compares this with the whole run.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, the profiled"
                     + " program failed, or there were no samples; 64 usage error."
         },
@@ -53,7 +53,7 @@ final class FlameCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "BENCHMARK",
             description = "Benchmarks to profile: names, such as 'LogAppendBenchmark.append{payloadLength=256}', or"
-                    + " regular expressions. Default: the benchmarks of a comparison.")
+                    + " regular expressions. Default: the benchmarks that 'bench ab' runs.")
     private @Nullable List<String> benchmarks;
 
     @Option(names = "--load", description = "Profile nodes under load instead of benchmarks.")
@@ -139,7 +139,7 @@ final class FlameCommand implements Callable<Integer> {
                 home, home.resolve("results"), profile.nodes().jvmArguments());
         final Path directory = options.directory(home, "load-" + environment.commit7());
         final String load = String.format(
-                Locale.ROOT, "%d outstanding for %.1f s, profile %s", outstanding, seconds, profile.name());
+                Locale.ROOT, "%d commands outstanding for %.1f s, profile %s", outstanding, seconds, profile.name());
         final LoadFlames flames = new LoadFlames(environment, directory, load, tail);
         final List<Path> pages = new ArrayList<>();
         System.out.println("starting and warming up three nodes");

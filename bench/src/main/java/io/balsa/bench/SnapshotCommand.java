@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
         name = "snapshot",
         description = {
             "Measures how much a snapshot slows down clients. Fills three nodes with state and sends commands at a"
-                    + " fixed rate, in turns with and without a snapshot. Prints how much the snapshot raises the 99.9th"
-                    + " percentile of the latency.",
+                    + " fixed rate, alternately with and without a snapshot. Prints how much the snapshot raises the"
+                    + " 99.9th percentile of the latency.",
             "Exit codes: 0 measured; 3 a load failed, for example because it did not reach its rate,"
                     + " or no snapshot was written; 64 usage error."
         },
@@ -77,8 +77,8 @@ final class SnapshotCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "5",
-            description =
-                    "Number of loads with a snapshot. As many loads also run without a snapshot. Default: ${DEFAULT-VALUE}.")
+            description = "Number of rounds. Each round runs one load with a snapshot and one load without. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -125,8 +125,8 @@ final class SnapshotCommand implements Callable<Integer> {
         progress.finish();
         System.out.print("\n" + TextTables.render(table(measured.rounds())));
         System.out.printf(
-                "%d MB of state, %s commands/s: p99.9 with a snapshot is %.2f times that without, the median of %d"
-                        + " rounds%n",
+                "%d MB of state, %s commands/s: a snapshot multiplies the p99.9 latency by %.2f (median of %d"
+                        + " rounds)%n",
                 megabytes, Format.count(ratePerSecond), medianRatio(measured.rounds()), rounds);
         measured.remarks().forEach(remark -> System.out.println("the machine was busy: " + remark));
         return 0;

@@ -24,7 +24,7 @@ public final class LogHistory {
      *
      * @param stateMachine an empty state machine; this method closes it
      * @param progress receives the number of bytes after each read
-     * @return the index after which entries were applied: the index of the snapshot, or 0
+     * @return the index of the snapshot from which the replay started, or 0 if no snapshot was used
      * @throws StorageException if the directory cannot be read
      */
     public static long replay(

@@ -24,7 +24,7 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * <p>After a change of the leader, the client sends unanswered commands again, in order and in the same session. So each one is applied
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
- * applied in the order of their sequences.
+ * applied in the order of their sequence numbers.
  *
  * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If
  * the command was certainly not applied, the handler gets a status that means "not applied". Otherwise the handler gets
@@ -119,7 +119,7 @@ public final class PipelinedClient implements AutoCloseable {
      * Accepts a command. The next poll sends the request; if many bytes are waiting, it is sent at once.
      *
      * @param length length in bytes, 0 to the cluster's limit
-     * @return the request's sequence number, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}
+     * @return the request's sequence number (1 or higher), or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long command; it was not accepted
      */
@@ -128,11 +128,11 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Accepts a linearizable query for the leader, or for a node of {@link ClientConfig.Builder#readFrom}. The next poll sends the request;
-     * if many bytes are waiting, it is sent at once.
+     * Accepts a linearizable query. It goes to the leader, or to a node set with {@link ClientConfig.Builder#readFrom}. The next poll sends
+     * the request; if many bytes are waiting, it is sent at once.
      *
      * @param length length in bytes, 0 to the cluster's limit
-     * @return the request's sequence number, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}; queries and commands are
+     * @return the request's sequence number (1 or higher), or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}; queries and commands are
      *     numbered separately
      * @throws CommandTooLargeException if the query exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long query; it was not accepted
@@ -143,9 +143,9 @@ public final class PipelinedClient implements AutoCloseable {
 
     /**
      * Like {@link #offerQuery(DirectBuffer, int, int)}, but the caller chooses how fresh the answer must be. A local query goes to a node
-     * of {@link ClientConfig.Builder#readFrom}. If none is set, it goes to the node that runs in the same process, or else to any member.
+     * set with {@link ClientConfig.Builder#readFrom}. If none is set, it goes to the node in the same process, or else to any member.
      *
-     * @return same as {@link #offerQuery(DirectBuffer, int, int)}; the sequences of local queries start at 2^62
+     * @return same as {@link #offerQuery(DirectBuffer, int, int)}; the sequence numbers of local queries start at 2^62
      */
     public long offerQuery(final DirectBuffer buffer, final int offset, final int length, final ReadMode mode) {
         return offerQuery(buffer, offset, length, mode, clock.nanoTime() + config.requestTimeoutNs());
@@ -169,7 +169,7 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #poll()}, but waits for network activity, a deadline or a wakeup. It does not wait while the thread is interrupted.
+     * Like {@link #poll()}, but waits for network activity, a deadline or a wakeup. It does not wait if the thread's interrupt flag is set.
      *
      * @param timeoutNs longest wait in nanoseconds, at least 0; rounded up to whole milliseconds
      * @return number of requests whose result was reported
@@ -255,7 +255,7 @@ public final class PipelinedClient implements AutoCloseable {
                 : added(queries.offer(buffer, offset, length, mode, deadlineNs, nowNs), queries.unsentBytes());
     }
 
-    /** Returns whether the leader could not open a session because its disk is full. The leader still answers queries. */
+    /** Returns whether the leader has refused to open a session, with the status DISK_FULL. The leader still answers queries. */
     boolean isDiskFull() {
         return commands.isDiskFull();
     }

@@ -49,7 +49,7 @@ import io.balsa.monitoring.TimeDistribution;
  * @param stateDifference members whose state differs from this node's state
  * @param zone zone of the node, 0 for none
  * @param needsTwoZones whether commits need voters in two zones, according to the entries that the node has applied
- * @param isWitness whether the node runs as a witness. It then has no state, and its command versions have no meaning
+ * @param isWitness whether the node runs as a witness. A witness has no state, and its command versions have no meaning
  * @param voterCount number of voters, including witnesses, according to the entries that the node has applied; 0 if not known
  * @param witnessCount number of witnesses among these voters
  */

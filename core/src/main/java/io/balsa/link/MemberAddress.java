@@ -48,7 +48,7 @@ public record MemberAddress(String host, int port) {
         }
         if (WITH_TWO_PORTS.matcher(trimmed).matches()) {
             throw new IllegalArgumentException("not an address: \"" + text
-                    + "\"; write only the host and the client port, which is the second one");
+                    + "\"; write only the host and the client port, which is the second of the two ports");
         }
         if (WITH_TOO_HIGH_A_NUMBER.matcher(trimmed).matches()) {
             throw new IllegalArgumentException(

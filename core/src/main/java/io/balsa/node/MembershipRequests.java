@@ -25,9 +25,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
  *
- * <p>When the future is complete, the cluster must survive the stop of the former voters, and the failure of any minority of the new
- * voters. The leader may be one of those nodes. So the remaining voters must know that the change is committed before the future completes.
- * Otherwise they would wait for the votes of the former voters forever.
+ * <p>Once the future is complete, the former voters may be stopped, and any minority of the new voters may fail. The cluster must survive
+ * this, even if the leader is one of those nodes. So before the future completes, the remaining voters must know that the change is
+ * committed. Otherwise they would wait for the votes of the former voters forever.
  *
  * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
  * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
@@ -53,7 +53,7 @@ final class MembershipRequests {
     private final List<Change> changes = new ArrayList<>();
     private final List<VoterAdmission> admissions = new ArrayList<>();
     private final int electionTicks;
-    /** Number of ticks after which a change fails if its new voter has stored no further entries. */
+    /** A change fails if its new voter stores no further entries for this number of ticks. */
     private final int storeTicks;
 
     private boolean confirmationOwed;
@@ -104,7 +104,7 @@ final class MembershipRequests {
                     && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
                 throw new IllegalArgumentException("the address of the node that joins is unknown: nodeId=" + joiningId
                         + ", members=" + addresses.get()
-                        + "; start it with the setting advertise, or add it to the setting members of all nodes");
+                        + "; start it with the setting 'advertise', or add it to the setting 'members' of all nodes");
             }
         }
     }
@@ -174,8 +174,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of a voter whose log has not reached {@code index}, although a majority would need this voter after the change.
-     * Returns 0 if there is none.
+     * Returns the id of a voter that is needed for a majority after the change, but whose log has not reached {@code index}. Returns 0 if
+     * there is none.
      */
     private int neededId(final MembershipChange wanted, final long index) {
         return neededId(wanted, memberId -> {
@@ -331,8 +331,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Handles an applied membership entry. If the leader will end a joint membership automatically, the change is complete only after that
-     * membership has ended.
+     * Handles an applied membership entry. If the entry starts a joint membership that ends automatically, the change is not complete until
+     * the joint membership has ended.
      */
     void onApplied(final long index, final Membership before, final Membership now) {
         if (!raft.isLeader() || (now.isJoint() && now.autoLeave())) {
@@ -378,8 +378,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Called while this leader cannot commit. This may last long, so the method reports an unknown outcome for all changes that are in the
-     * log but not complete.
+     * Called while this leader cannot commit. That state may last a long time. So the method reports an unknown outcome for all changes
+     * that are in the log but not complete.
      */
     void onStuck() {
         changes.removeIf(change -> forsake(

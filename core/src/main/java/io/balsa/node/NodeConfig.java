@@ -197,7 +197,7 @@ public final class NodeConfig {
         return syncPolicy;
     }
 
-    /** Returns which threads run the node. */
+    /** Returns the threading mode of the node. */
     public ThreadingMode threadingMode() {
         return threadingMode;
     }
@@ -252,7 +252,7 @@ public final class NodeConfig {
     }
 
     /**
-     * Returns the text that sets {@code data.dir} to this directory. The text works even if the name looks like a variable or a comment.
+     * Returns the value of {@code data.dir} for a directory. The value is read correctly even if the path looks like a variable or comment.
      */
     public static String settingOf(final Path directory) {
         return SettingText.of(directory);
@@ -304,7 +304,7 @@ public final class NodeConfig {
     }
 
     /**
-     * Checks that the archive is outside the data directory. An operator who empties the data directory must not lose the archive with it.
+     * Checks that the archive is outside the data directory. Otherwise, emptying the data directory would also delete the archive.
      */
     private void checkArchive(final Path directory) {
         final Path archive = directory.toAbsolutePath().normalize();
@@ -348,7 +348,7 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets the id of this node, from 1. */
+        /** Sets the id of this node, which must be at least 1. */
         public Builder nodeId(final int id) {
             nodeId = id;
             return this;
@@ -418,7 +418,7 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets which threads run the node. */
+        /** Sets the threading mode of the node. */
         public Builder threadingMode(final ThreadingMode mode) {
             threadingMode = mode;
             return this;

@@ -104,7 +104,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         file.read(endOffset, record.bytes());
         final SnapshotEnd end = SnapshotEnd.decode(record);
         if (end == null) {
-            throw Damage.at(file.path(), endOffset, "the end of a snapshot", "bytes that fail its checksum");
+            throw Damage.at(file.path(), endOffset, "the end of a snapshot", "bytes with a wrong checksum");
         }
         if (!end.belongsTo(head, shape)) {
             throw Damage.at(file.path(), endOffset, "the end of " + head + " in " + shape, end.toString());
@@ -265,16 +265,16 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
             return ChunkLayout.faultOf(chunk, number, head(), shape, checksum);
         }
         final int expected = number == 0 ? headChecksum : endChecksum;
-        return SnapshotHead.isRecord(chunk, expected, checksum) ? null : "bytes that fail its checksum";
+        return SnapshotHead.isRecord(chunk, expected, checksum) ? null : "bytes with a wrong checksum";
     }
 
-    /** Verifies the checksum over all parts. It detects parts that are each valid, but come from different files. */
+    /** Verifies the checksum over all parts. This detects a mix of valid parts from different files. */
     void requireChecksum(final int ofAllParts) {
         if (ofAllParts != end.checksum()) {
             throw Damage.at(
                     file.path(),
                     shape.offset(shape.endPart()),
-                    "a checksum of all parts of " + Integer.toHexString(end.checksum()),
+                    "the combined checksum " + Integer.toHexString(end.checksum()),
                     Integer.toHexString(ofAllParts));
         }
     }

@@ -121,7 +121,7 @@ class SnapshotCopyTest {
         disk.damage(source, 512, foreign);
 
         assertThatThrownBy(() -> SnapshotCopy.adopt(disk, source, NEW_DATA, NEW_OWNER, NEW_MEMBERS, bytes -> {}))
-                .hasMessageContaining("a checksum of all parts");
+                .hasMessageContaining("the combined checksum");
         assertThat(disk.list(NEW_DATA.resolve(SnapshotStore.DIRECTORY))).isEmpty();
     }
 

@@ -287,7 +287,7 @@ class SnapshotStoreTest {
         final byte[] foreign = Arrays.copyOfRange(otherDisk.contentOf(other.path()), 512, 512 + CHUNK);
         disk.damage(file.path(), 512, foreign);
 
-        assertThatThrownBy(() -> read(open(disk), file)).hasMessageContaining("expected=a checksum of all parts");
+        assertThatThrownBy(() -> read(open(disk), file)).hasMessageContaining("expected=the combined checksum");
     }
 
     @Test
@@ -297,7 +297,7 @@ class SnapshotStoreTest {
         final SnapshotFile other = write(open(otherDisk, OTHER), 5, state(5, 0));
         disk.damage(file.path(), 0, Arrays.copyOf(otherDisk.contentOf(other.path()), SnapshotHead.LENGTH));
 
-        assertThatThrownBy(() -> open(disk)).hasMessageContaining("offset=512, expected=a checksum of all parts");
+        assertThatThrownBy(() -> open(disk)).hasMessageContaining("offset=512, expected=the combined checksum");
     }
 
     @Test

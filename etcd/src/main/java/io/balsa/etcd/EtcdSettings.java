@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settings of the gateway.
  *
- * @param port port for clients of etcd
+ * @param port port for etcd clients
  * @param addresses addresses at which clients reach the gateways of the members, by node id; empty if all gateways use the same port
  * @param maxRequestBytes maximum length of a request
  * @param maxTxnOperations maximum number of operations in a transaction
@@ -78,7 +78,7 @@ record EtcdSettings(
                         1, number(properties, PROGRESS_INTERVAL, DEFAULT_PROGRESS_INTERVAL_S, MAX_PROGRESS_INTERVAL_S)),
                 ServerTls.of(properties));
         if (settings.tls == null && node.tls().mode() == TlsMode.REQUIRED) {
-            throw new IllegalArgumentException("the port for clients of etcd would not be encrypted, but the node"
+            throw new IllegalArgumentException("the port for etcd clients would not be encrypted, but the node"
                     + " requires TLS: " + PORT + "=" + port + "; set " + String.join(", ", ServerTls.KEYS));
         }
         KEYS.forEach(unknown::remove);

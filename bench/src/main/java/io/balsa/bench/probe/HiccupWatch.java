@@ -40,7 +40,7 @@ public final class HiccupWatch {
             LockSupport.parkNanos(recorder.nextNs() - nowNs);
             nowNs = System.nanoTime();
         }
-        // If a stall continues after the measured time, only the part before the end of that time counts.
+        // If a stall continues after the end of the measurement, count only the part before endNs.
         recorder.onAwake(Math.min(nowNs, endNs));
     }
 

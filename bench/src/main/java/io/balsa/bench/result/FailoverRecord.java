@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of killing the leader once under load.
  *
- * @param round number of the round, from 1
+ * @param round number of the round, starting at 1
  * @param killedNodeId the leader that got SIGKILL
  * @param newLeaderId the next leader; 0 if there was none
  * @param ratePerSecond rate at which commands were sent

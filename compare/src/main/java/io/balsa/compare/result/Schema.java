@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 /**
  * Describes the JSON format of a record type, and how to read old records.
  *
- * <p>A new field does not change the version. When new code reads an old record, it fills in the field. Old code ignores the field.
+ * <p>A new field does not change the version. New code gives the field a default value when it reads an old record. Old code ignores
+ * the field.
  *
  * @param type class of the record
  * @param name name for messages, as in {@code not a fork}

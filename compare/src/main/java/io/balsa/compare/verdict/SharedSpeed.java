@@ -17,7 +17,7 @@ final class SharedSpeed {
     /**
      * Returns whether the times of the forks form a fast group and a slow group because the machine ran at two speeds. If the cause were
      * inside each fork, the two forks of a pair would often be in different groups. This method counts those mixed pairs. The machine is
-     * the cause if there are fewer than half as many mixed pairs as chance would give.
+     * the cause if the count is less than half of the count expected by chance.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {
         final double[] ratios = pairs.logRatios(metric);

@@ -58,8 +58,8 @@ final class KeptHistory {
     }
 
     /**
-     * Delays the release of memory: a change that was removed from the history stays in memory until the later changes have a total length
-     * of {@code bytes}.
+     * Delays the release of memory. After a change is removed from the history, it stays in memory until the total length of all later
+     * changes reaches {@code bytes}.
      */
     void delayRelease(final LongSupplier bytes) {
         delayBytes = bytes;
@@ -144,8 +144,8 @@ final class KeptHistory {
     }
 
     /**
-     * Frees the large values of the changes in the oldest page that is no longer part of the history. If a key's last change is a delete in
-     * this page, also removes the key from the tree of deleted keys.
+     * Visits the oldest page that is no longer part of the history, and frees the large values of its changes. If a key's last change is a
+     * delete in this page, also removes the key from the tree of deleted keys.
      */
     private void visitForgotten() {
         final ChangePage page = changes.forgotten();

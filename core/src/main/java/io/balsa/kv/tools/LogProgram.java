@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
             "",
             "DIR is the data directory of one node. It contains node.id. Example: data/cluster/node-1/data.",
             "'dump' and 'who' also read an archive: the archive.dir of a node, or the folder of one node in it.",
-            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output could not be written"
+            "Exit codes: 0 success; 1 damage or failure; 2 invalid arguments;"
+                    + " 3 success, but the output could not be written"
         })
 public final class LogProgram {
     private final PrintStream out;
@@ -55,7 +56,7 @@ public final class LogProgram {
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
-            description = "Print a JSON object; the commands dump and who print one per line.")
+            description = "Print a JSON object. The commands 'dump' and 'who' print one object per line.")
     private boolean asJson;
 
     private LogProgram(final PrintStream out, final NanoClock clock) {
@@ -213,7 +214,7 @@ public final class LogProgram {
         }
         out.println((dryRun ? "would repair" : "repaired") + ": file=" + outcome.file() + ", " + outcome.damage());
         out.println("the log " + (dryRun ? "would end" : "ends") + " with index " + outcome.lastIndex()
-                + "; damaged and removed data " + (dryRun ? "would be kept" : "is kept") + " in "
+                + "; a copy of the damaged or removed data " + (dryRun ? "would be kept" : "is kept") + " in "
                 + outcome.removedTo());
         out.println((dryRun ? "then" : "next") + ": start the node; " + consequence(outcome));
     }

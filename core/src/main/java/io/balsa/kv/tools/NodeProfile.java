@@ -104,7 +104,8 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
         if (!line.startsWith("-") || MORE_THAN_A_FLAG.matcher(line).find()) {
             throw new IllegalArgumentException(
                     "not a JVM flag: file=" + file + ", line=" + line
-                            + "; write one flag per line, with = before the value of a --flag, and a comment on a line of its own");
+                            + "; write one flag per line. Write --flag=value without spaces."
+                            + " Put comments on separate lines");
         }
     }
 

@@ -82,7 +82,8 @@ final class RemoteFile implements DiskFile {
         } catch (final ClientException e) {
             // Do not throw an IOException: the caller would wrongly report that the file is damaged.
             throw new ClusterException("the node's snapshot cannot be copied over the network: " + e.getMessage()
-                    + "; try again, or run this command on the node's machine; that also works with older releases");
+                    + "; try again, or run this command on the node's machine."
+                    + " On that machine, the command also works if the node runs an older release");
         }
     }
 

@@ -91,8 +91,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
 
     private @Nullable SocketChannel channel;
     /**
-     * The last failure of a Hello, and the last failure of an Introduction. Keeping both avoids logging a repeated
-     * failure again when the two kinds alternate.
+     * The last failure of a Hello, and the last failure of an Introduction. They are stored separately, so that a repeated failure is
+     * logged only once, even if Hellos and Introductions alternate.
      */
     private String helloFailure = "";
 
@@ -155,7 +155,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 return resolve(nowNs);
             case CONNECTING, GREETING:
                 if (isIntroducing && link.isConnected()) {
-                    // The peer has connected meanwhile, so stop this attempt. Its failure must not be reported later.
+                    // The peer has connected meanwhile. Stop this attempt, so that it cannot report a failure later.
                     shutDown();
                     phase = Phase.PAUSED;
                     return 1;
@@ -277,7 +277,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
             shutDown();
             phase = Phase.FAILED;
         } else {
-            fail("closed during the handshake; the peer may require TLS, so check tls.mode");
+            fail("the connection was closed during the handshake; the peer may require TLS, so check tls.mode");
         }
     }
 
