@@ -124,7 +124,8 @@ final class HistoryCommand implements Callable<Integer> {
         if (!HistoryRecorder.takes(run.readRun())) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--add: the nodes of this run were not separate processes on one machine: directory=" + run.path());
+                    "--add: the history accepts only runs whose nodes were separate processes on one machine:"
+                            + " directory=" + run.path());
         }
         final String name = recorder.nameOf(run.path());
         if (file.read().stream().anyMatch(record -> record.directory().equals(name))) {

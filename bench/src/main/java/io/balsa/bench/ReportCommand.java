@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "report",
         description = {
-            "Writes the tables and the page of an earlier run, comparison or search again, from its files. If a run"
+            "Recreates the tables and the page of an earlier run, comparison or search from its files. If a run"
                     + " was killed, the report shows what it had measured. If a comparison was killed, the verdicts use"
                     + " the forks that had finished.",
             "Exit codes: the same as those of the command that made the results."
         },
         mixinStandardHelpOptions = true)
 final class ReportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "RUN", description = "Its directory, such as results/runs/latest.")
+    @Parameters(paramLabel = "RUN", description = "Directory of the results, such as results/runs/latest.")
     private Path run;
 
     private ReportCommand() {}

@@ -45,9 +45,9 @@ final class QueryRunner {
     }
 
     /**
-     * Answers queries that may be executed, until a reply must wait for space in the egress ring.
+     * Answers the queries that are ready. Stops when a reply must wait for space in the egress ring.
      *
-     * @param limit limits the count and the time of the work; this call resets it
+     * @param limit limits the number of queries and their total time; this call resets it
      * @return the number of answered queries
      */
     int run(final long appliedIndex, final WorkLimit limit) {
@@ -96,7 +96,7 @@ final class QueryRunner {
     /**
      * Answers a query that does not wait in the queue.
      *
-     * @param limit limits the count and the time of the work; the first call of this method after each {@link #run} resets it
+     * @param limit limits the number of queries and their total time; the first call of this method after each {@link #run} resets it
      * @return false if the query must wait for the next duty cycle, because there is other work, or because a reply is
      *     waiting for space in the ring
      */

@@ -105,7 +105,7 @@ public final class StatusProbe implements AutoCloseable {
      * @param clusterId id of the expected cluster, 0 for any
      * @param timeout total time for the call, 1 ms to 1 day
      * @throws ConnectionRefusedException if the node belongs to another cluster or serves too many clients
-     * @throws ClientException if the node does not answer in time, or the thread is interrupted; it stays interrupted
+     * @throws ClientException if the node does not answer in time, or the thread is interrupted; the interrupt flag stays set
      */
     public static StatusReport ask(final String address, final long clusterId, final Duration timeout) {
         try (StatusProbe probe = of(address, clusterId)) {
@@ -118,7 +118,7 @@ public final class StatusProbe implements AutoCloseable {
      *
      * @param timeout time limit, 1 ms to 1 day
      * @throws ConnectionRefusedException if the node belongs to another cluster or serves too many clients
-     * @throws ClientException if the node does not answer in time, or the thread is interrupted; it stays interrupted
+     * @throws ClientException if the node does not answer in time, or the thread is interrupted; the interrupt flag stays set
      */
     public StatusReport ask(final Duration timeout) {
         report = null;
@@ -175,7 +175,7 @@ public final class StatusProbe implements AutoCloseable {
         return addresses;
     }
 
-    /** Returns the ids of the members that {@link #otherMembers} lacks, because the node has no address for them. */
+    /** Returns the ids of the members for which the node has no address. {@link #otherMembers} does not contain these members. */
     public List<Integer> membersWithoutAddress() {
         return MemberList.withoutAddress(memberList);
     }

@@ -12,8 +12,8 @@ package io.balsa.consensus;
  */
 final class PeerReplies {
     /**
-     * A special hint index for an append reply that rejects index 0. It tells the leader that this node is still receiving a long message,
-     * and expects to have room for it. Leaders that run an older release ignore the hint.
+     * A special value for the hint index in a rejected append at index 0. It tells the leader that this node is still receiving a long
+     * message, and expects to have room for it. Leaders that run an older release ignore the hint.
      */
     static final long RECEIVING_HINT = 1;
 

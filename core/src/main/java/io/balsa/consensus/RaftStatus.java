@@ -96,7 +96,7 @@ public final class RaftStatus {
 
     /**
      * Returns the highest commit index that the current leader has reported, 0 for none. It is above {@link #commitIndex} while this node
-     * lacks entries. On the leader, both are equal.
+     * lacks entries. On the leader, it equals the commit index.
      */
     public long leaderCommitIndex() {
         return roles.isLeader() ? state.commitIndex() : roles.follower().reportedCommitIndex();
@@ -158,13 +158,13 @@ public final class RaftStatus {
 
     /**
      * Returns whether this leader cannot have a lease for the rest of its term. This happens if it asked another node to take over
-     * leadership, and that node did not.
+     * leadership, and that node did not become leader.
      */
     public boolean hasForfeitedLease() {
         return roles.isLeader() && roles.leader().hasForfeitedLease();
     }
 
-    /** Returns whether "group commit" is turned on. Here, this means the rule that a commit needs copies of the entry in two zones. */
+    /** Returns whether an entry needs copies in two zones before it is committed. This rule is called "group commit" here. */
     public boolean groupCommit() {
         return tracker.groupCommit();
     }

@@ -41,9 +41,8 @@ final class Replication {
                 tracker.progressAt(slot).oweHeartbeat();
             }
         }
-        // Removed members may be stopped as soon as their removal is committed.
-        // So send the commit index at once: the remaining members must learn that they no longer need the removed
-        // members.
+        // Removed members may be stopped as soon as their removal is committed. So send the commit index at once: the
+        // remaining members must learn that they no longer need the removed members.
         final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
         final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
         boolean sent = false;
@@ -78,8 +77,8 @@ final class Replication {
 
     /**
      * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with
-     * more entries than every full voter would deny its vote to all candidates. If a majority needs that vote, the group would never have
-     * a leader again.
+     * more entries than every full voter would deny its vote to all candidates. If no majority were possible without that vote, the group
+     * would never have a leader again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

@@ -213,7 +213,7 @@ final class Roles {
             leader.stop();
         }
         // A higher term alone does not restart the election timeout (paper, figure 2, "Rules for Servers"). Otherwise a
-        // candidate with an old log could block all elections. It cannot win, but it retries quickly.
+        // candidate with an old log could block all elections. That candidate cannot win, but it retries quickly.
         if (state.role() != Role.FOLLOWER || leaderId != 0) {
             timer.restart();
         }
@@ -308,7 +308,7 @@ final class Roles {
     /** Handles an answer to a vote request. The answer is counted in the current election, or it reveals a higher term. */
     void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         final boolean preVoteGranted = preVote && granted;
-        // A granted pre-vote has the request's term. The voter may have reached that term, so it is an upper bound.
+        // A granted pre-vote contains the term of the request. That term is an upper bound for the voter's own term.
         tellerTerm = term;
         if (term > state.term() && !preVoteGranted) {
             becomeFollower(term, 0);
@@ -336,8 +336,8 @@ final class Roles {
      * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
      * refuses this vote if its own log is longer.
      *
-     * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. This node would then pass the
-     * commit on to members of earlier terms, and an older release stops if its leader has another entry at the same index.
+     * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. This node would then report the
+     * commit to members in earlier terms. A member that runs an older release stops if its leader has a different entry at that index.
      */
     void onCommitTold(final long index, final long term) {
         if (isLeader()
@@ -373,7 +373,7 @@ final class Roles {
     }
 
     /**
-     * Handles a part of a long message that is still arriving. Heartbeats wait behind such a message. So each part counts as a heartbeat,
+     * Handles a part of a long message that is still arriving. Such a message delays the heartbeats. So each part counts as a heartbeat,
      * and the node answers once per heartbeat interval. Otherwise, on a slow network, followers would replace each leader that sends a long
      * message.
      */
@@ -424,7 +424,7 @@ final class Roles {
         return term == state.term() && isLeader();
     }
 
-    /** @return slot of a member that answers this leader in its term; negative for all other senders */
+    /** @return slot of the sender; negative if the sender is not a member, or if this node is not the leader in {@code term} */
     int slotOfFollower(final int from, final long term) {
         return isLeaderIn(term) ? tracker.slotOf(from) : -1;
     }
@@ -465,8 +465,8 @@ final class Roles {
                 | switch (state.role()) {
                     case FOLLOWER -> follower.drain(output);
                     case PRE_CANDIDATE -> candidate.drain(output);
-                    // The term must be durable first. Otherwise, after a crash, this node could ask for votes in the
-                    // same term again, but with a shorter log. It could then count a vote for its longer log.
+                    // The term must be durable first. Otherwise, after a crash, this node could campaign in the same
+                    // term with a shorter log, and count a vote that was granted for its earlier, longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
                     case LEADER -> leader.drainMessages(output);
                 };

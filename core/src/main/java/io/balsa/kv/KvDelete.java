@@ -5,7 +5,7 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Deletes one key or a range of keys.
  *
- * <p>Threading: one thread until it is encoded.
+ * <p>Threading: only one thread may use this object until the operation is encoded.
  */
 public final class KvDelete implements KvOperation {
     /**

@@ -53,7 +53,7 @@ public final class KvRenewal implements AutoCloseable {
     }
 
     private void renew() {
-        // Count the time to live from the sending of the request, because the cluster may have renewed the lease long
+        // Measure the time to live from the moment when the request is sent. The cluster may renew the lease long
         // before the response arrives.
         final long startNs = System.nanoTime();
         try {

@@ -27,7 +27,7 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
 
     /**
      * The bit of the format version that stores {@link #isWitness}. A version bit is used because older releases then reject the directory.
-     * They would ignore a new field.
+     * If the flag were a new field, older releases would ignore it.
      */
     private static final int WITNESS = 1 << 14;
 
@@ -65,7 +65,7 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         }
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(NodeIdentityDecoder.TEMPLATE_ID, header)) {
-            throw Damage.at(path, 0, "the identity of a node", "bytes that fail its checksum");
+            throw Damage.at(path, 0, "the identity of a node", "bytes with a wrong checksum");
         }
         final NodeIdentityDecoder decoder =
                 new NodeIdentityDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);

@@ -33,7 +33,7 @@ public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments
         if (segmentBytes < MIN_SEGMENT_BYTES
                 || segmentBytes > MAX_SEGMENT_BYTES
                 || segmentBytes % SegmentLayout.PAGE_LENGTH != 0) {
-            throw new IllegalArgumentException("segment length out of range: segmentBytes=" + segmentBytes
+            throw new IllegalArgumentException("invalid segment length: segmentBytes=" + segmentBytes
                     + ", least=" + MIN_SEGMENT_BYTES + ", most=" + MAX_SEGMENT_BYTES + ", multipleOf="
                     + SegmentLayout.PAGE_LENGTH);
         }

@@ -28,8 +28,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Returns the lowest index such that the log from there to {@code untilIndex} fits into {@code bytes}. The size is counted in whole
-     * files. The file with {@code untilIndex} is always included.
+     * Returns the first index of the longest range that ends at {@code untilIndex} and fits into {@code bytes}. The size is counted in
+     * whole files. The file with {@code untilIndex} is always included.
      *
      * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
      */
@@ -59,13 +59,13 @@ public interface LogStore extends AutoCloseable {
     void appendFrames(long firstIndex, int entryCount, DirectBuffer frames, int offset, int length);
 
     /**
-     * Removes all entries from {@code fromIndex} on, inclusive. These entries must not be committed. The change is durable when the method
-     * returns.
+     * Removes all entries from {@code fromIndex} on, inclusive. All these entries must be uncommitted. The change is durable when the
+     * method returns.
      */
     void truncateSuffix(long fromIndex);
 
     /**
-     * Removes the oldest entries, which a durable snapshot contains. The log may keep some of them, because it removes only whole files.
+     * Removes the oldest entries. A durable snapshot must cover them. The log may keep some of them, because it removes only whole files.
      *
      * <p>{@link #firstIndex()} changes at once. {@link #prepare} deletes the files and makes the change durable, step by step. So after a
      * crash, some of the removed entries may be in the log again.
@@ -130,7 +130,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that all entries up to the recorded
-     * entry were written completely. The thread that calls {@link #prepare} calls this periodically.
+     * entry were written completely. This method is called periodically, on the same thread as {@link #prepare}.
      */
     default void checkpoint() {}
 
@@ -162,7 +162,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Sets whether the log reuses the files of deleted entries. Reuse is on by default. If reuse is off, the log soon deletes these files.
-     * Any thread.
+     * Any thread may call this method.
      */
     default void reuseFiles(final boolean reuse) {}
 

@@ -8,9 +8,9 @@ import io.balsa.consensus.membership.Membership;
  * that both support. A new release also supports the versions of earlier releases, so a cluster can be upgraded node by node.
  *
  * <p>A message that needs a newer version is not sent to a node that uses an older version. {@link Transport#version}
- * returns the version for a node.
+ * returns the version that is used with another node.
  *
- * @param oldest oldest supported version, inclusive, from 1
+ * @param oldest oldest supported version, inclusive; at least 1
  * @param newest newest supported version, inclusive
  */
 public record ProtocolVersions(int oldest, int newest) {

@@ -122,11 +122,11 @@ record PemFiles(Path certificate, Path key, Path authorities) {
             }
         } catch (final GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the private key does not fit the certificate: tls.key=" + key + ", tls.certificate=" + certificate
-                            + ", algorithm=" + algorithm + ", reason=" + e.getMessage(),
+                    "the private key does not match the certificate: tls.key=" + key + ", tls.certificate="
+                            + certificate + ", algorithm=" + algorithm + ", reason=" + e.getMessage(),
                     e);
         }
-        throw new IllegalArgumentException("no private key in PKCS #8 form without a password: tls.key=" + key
+        throw new IllegalArgumentException("the file has no unencrypted PKCS #8 private key: tls.key=" + key
                 + "; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key + " -out NEW_FILE");
     }
 
@@ -150,7 +150,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         signature.initVerify(publicKey);
         signature.update(text);
         if (!signature.verify(signed)) {
-            throw new GeneralSecurityException("the certificate has another public key");
+            throw new GeneralSecurityException("the certificate belongs to a different private key");
         }
     }
 }

@@ -49,7 +49,7 @@ final class AuthMessages {
 
     record UserRevokeRoleRequest(String name, String role) {}
 
-    /** A request that contains only a name: that of a user, or of a role to create. */
+    /** A request that contains only the name of a user, or the name of a role to create. */
     record NameRequest(String name) {}
 
     /** Names an existing role. */

@@ -84,7 +84,7 @@ final class ServerTlsTest {
             connectUntilLogged(node, first, "tls.certificate=" + certificate);
 
             Files.write(certificate, Files.readAllBytes(Path.of(second.getProperty("tls.certificate"))));
-            connectUntilLogged(node, first, "does not fit the certificate");
+            connectUntilLogged(node, first, "does not match the certificate");
 
             Files.write(key, Files.readAllBytes(Path.of(second.getProperty("tls.key"))));
             while (!isLogged("certificates renewed")) {

@@ -85,7 +85,7 @@ public final class Simulated<C, Q, R> {
      * Returns a cluster of a state machine that works with buffers.
      *
      * @param machines creates a new state machine for each start of a node. If the node crashes, the machine is not closed
-     * @param codecs turns commands, queries and results into bytes; {@link Codecs#neededVersion} is not used
+     * @param codecs converts commands, queries and results into bytes; {@link Codecs#neededVersion} is not used
      */
     public static <C, Q, R> Commands<C, Q, R> cluster(
             final Supplier<? extends StateMachine> machines, final Codecs<C, Q, R> codecs) {
@@ -269,7 +269,8 @@ public final class Simulated<C, Q, R> {
             run.writePage(
                     page,
                     name + ", seed " + run.seed(),
-                    intro + "\nAn entry such as w=5 stands for the command of the service at the same index.",
+                    intro + "\nEntries such as w=5 are placeholders. For each such entry, your state machine gets a"
+                            + " generated command with the same log index.",
                     (nodeId, build, registers) -> ServiceMachine.create(nodeId, build, registers, replicas));
             return page.toString();
         } catch (final IOException e) {

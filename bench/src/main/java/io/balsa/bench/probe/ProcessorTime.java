@@ -50,7 +50,7 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     static ProcessorTime parse(final String statistics, final String quota, final long atNs) {
         final String[] fields = statistics.lines().findFirst().orElse("").split(" +", -1);
         if (fields.length <= FIELDS) {
-            throw new IllegalArgumentException("not the statistics of processors: found=" + String.join(" ", fields));
+            throw new IllegalArgumentException("too few fields in /proc/stat: found=" + String.join(" ", fields));
         }
         long total = 0;
         for (int i = 0; i < FIELDS; i++) {
@@ -66,7 +66,7 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
         return new ProcessorTime(total - idle - stolen, stolen, total, throttledUs * NS_PER_US, atNs);
     }
 
-    /** Returns the share of processor time lost to the host or to a CPU quota since an earlier reading, 0 to 1. */
+    /** Returns the share of processor time (0 to 1) that the host or a CPU quota has withheld since an earlier reading. */
     public double refusedSince(final ProcessorTime earlier) {
         final double stolenShare = (stolen - earlier.stolen) / (double) Math.max(1, total - earlier.total);
         final double throttledShare =

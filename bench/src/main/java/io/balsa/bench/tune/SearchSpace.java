@@ -54,7 +54,11 @@ public final class SearchSpace {
         space.flag("pages", "huge pages for the heap", HUGE_PAGES, "small", "-XX:+UseTransparentHugePages");
         space.values("sync", "thread that syncs", List.of("threading.mode"), "SHARED_INLINE_SYNC", "SHARED");
         space.values(
-                "own sync", "whether a leader applies before its own sync", List.of("apply.before.persist"), "0", "1");
+                "own sync",
+                "whether a leader may apply entries before it has synced them",
+                List.of("apply.before.persist"),
+                "0",
+                "1");
         if (cores >= CORES_TO_SPIN) {
             space.values("idle", "time without work before a thread sleeps", List.of("idle.spin.us"), "20", "1000000");
         } else {
@@ -70,8 +74,8 @@ public final class SearchSpace {
         space.values(
                 "message", "maximum bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m", "256k");
         space.values("window", "messages in flight to a follower", List.of("inflight.max"), "16", "64", "256");
-        space.values("segment", "bytes of a log segment", List.of("segment.bytes"), "256m", "16m", "64m");
-        space.values("commit", "whether commits are sent at once", List.of("commit.eager"), "1", "0");
+        space.values("segment", "size of a log segment", List.of("segment.bytes"), "256m", "16m", "64m");
+        space.values("commit", "whether a new commit index is sent at once", List.of("commit.eager"), "1", "0");
         return space;
     }
 

@@ -48,6 +48,6 @@ class ProcessorTimeTest {
     void shouldRejectTextWithoutStatistics() {
         assertThatThrownBy(() -> ProcessorTime.parse("", "", 0))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not the statistics of processors");
+                .hasMessageContaining("too few fields in /proc/stat");
     }
 }

@@ -110,7 +110,7 @@ final class ForkCommand {
                 if (process.waitFor() != 0) {
                     throw new IOException("this build has no JMH benchmarks: build=" + arm.jar() + ", output="
                             + ForeignText.lines(log).stream().findFirst().orElse("nothing")
-                            + "; name a jar that runs benchmarks with java -jar");
+                            + "; specify a jar that runs benchmarks when it is started with java -jar");
                 }
             } finally {
                 process.destroyForcibly();

@@ -96,7 +96,7 @@ final class TreePath {
         return table.page(pages[step]);
     }
 
-    /** Returns the position of the child in an inner page, or the slot in the leaf. */
+    /** Returns the position at a step of the path. In an inner page, this is the child's position. In the leaf, it is the slot. */
     int position(final int step) {
         return positions[step];
     }

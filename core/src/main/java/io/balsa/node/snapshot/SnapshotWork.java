@@ -114,7 +114,7 @@ public final class SnapshotWork {
         return index;
     }
 
-    /** Requests a snapshot with at least this index. It is taken only after the node has applied an entry beyond its newest snapshot. */
+    /** Requests a snapshot with at least this index. The node takes it only after applying an entry that the newest snapshot lacks. */
     public void want(final long minIndex) {
         keeper.want(minIndex);
     }

@@ -55,7 +55,7 @@ final class StoreMeter {
     }
 
     /**
-     * Measures recovery on a new cluster. The cluster of the earlier loads would be unfair: a faster system has written more
+     * Measures recovery on a new cluster. Reusing the cluster of the earlier loads would be unfair: a faster system has written more
      * data during those loads, and so would have more to recover.
      */
     private LoadFigures recover(final PeerSetup setup, final PeerLoad load) throws IOException {

@@ -19,10 +19,10 @@ final class ElectionNotes {
             "On the fast disk, an election takes about 4 ms after the timeout, and not 15 ms as in the paper. So"
                     + " elections end about 11 ms earlier.",
             "Without random timeouts, the paper's cluster took much longer than the simulation with the fast disk. The"
-                    + " simulated messages take 0.5 to 1.5 ms, which also separates the timers. If all messages took the"
-                    + " same time, no candidate would ever win.",
+                    + " simulated messages take 0.5 to 1.5 ms, so the timers of the nodes start at different times."
+                    + " If all messages took the same time, no candidate would ever win.",
             "Raft Refloated is also a simulation, with different delays. It is slower than the paper's cluster if the"
-                    + " timeouts are close together, and a little faster if they are short.");
+                    + " range of timeouts is narrow, and a little faster if the timeouts are short.");
 
     private ElectionNotes() {}
 }

@@ -131,7 +131,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                     + " of the inconclusive verdicts soon.");
         }
         firstUnstable(record)
-                .ifPresent(verdict -> next.add("Find out why this is unstable: " + verdict.key() + ": "
+                .ifPresent(verdict -> next.add("Find out why this benchmark is unstable: " + verdict.key() + ": "
                         + verdict.reasons().stream().findFirst().orElse("no reason was recorded") + "."));
         if (record.verdicts().isEmpty()) {
             next.add("There is no verdict. Compare at least one benchmark.");
