@@ -66,8 +66,8 @@ public final class SideBySide {
         final String builds = BuildDigest.of(armA.jar()) + "\n" + BuildDigest.of(armB.jar()) + "\n";
         if (resumes) {
             final ComparisonDirectory earlier = ComparisonDirectory.latest(comparisons, builds, plan.settings())
-                    .orElseThrow(() -> new IOException("nothing to resume: no comparison of these two builds with these"
-                            + " settings: directory=" + comparisons + "; compare them once without --resume"));
+                    .orElseThrow(() -> new IOException("nothing to resume: these two builds were never compared with"
+                            + " these settings: directory=" + comparisons + "; run the command without --resume"));
             final Begun again = begin(earlier, "continued: " + what, plan.seconds());
             return new Found(earlier, again.comparison().resume(armA, armB, again.progress()));
         }
@@ -85,7 +85,7 @@ public final class SideBySide {
             throws IOException, InterruptedException {
         final Begun begun = begin(
                 words,
-                arms.one().label() + " against itself and a slowed copy, " + blocks + " forks of each",
+                arms.one().label() + " against itself and against a slowed copy, " + blocks + " forks of each copy",
                 plan.secondsOf(3 * blocks));
         return new Found(begun.directory(), begun.comparison().record(arms, blocks, begun.progress()));
     }

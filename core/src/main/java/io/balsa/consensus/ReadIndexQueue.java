@@ -8,8 +8,8 @@ package io.balsa.consensus;
  * proves that no later leader had committed anything when the round started. So the stored index includes all writes that were acknowledged
  * before the reads were requested.
  *
- * <p>A read is never added to a running round, because its client may already have seen a commit with a higher index than the round has
- * stored. An answer confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request
+ * <p>A read is never added to a running round. The client of the read may already have seen a commit that is newer than the round's stored
+ * index. An answer confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request
  * until it gets an answer.
  *
  * <p>Threading: the owner of the {@link Raft}.
@@ -112,7 +112,7 @@ final class ReadIndexQueue {
         return !refusalDue && readyReadId < newestReadId ? newestReadId : 0;
     }
 
-    /** Returns whether there are reads for which the leader was not asked yet. */
+    /** Returns whether there are reads that this node has not yet asked the leader to confirm. */
     boolean isUnasked() {
         return begunReadId < newestReadId;
     }

@@ -9,7 +9,7 @@ public enum NetworkCounter {
     MESSAGES_SENT,
     /** Bytes written to connections. */
     BYTES_SENT,
-    /** Writes to connections. A single write can contain a whole message, or all queued ones. */
+    /** Write calls on sockets. One call can write several queued messages. */
     WRITES,
     /** Writes that accepted only part of the data. The rest waits in the peer's queue. */
     PARTIAL_WRITES,

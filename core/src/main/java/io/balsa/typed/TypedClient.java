@@ -70,7 +70,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
         } catch (final Exception e) {
             final ResponseLostException lost = new ResponseLostException(
                     "the service carried out the request, but its result cannot be read: length=" + result.length
-                            + "; use the codecs of the service");
+                            + "; the client must use the same codecs as the service");
             lost.initCause(e);
             throw lost;
         }

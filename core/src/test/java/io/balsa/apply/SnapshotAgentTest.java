@@ -281,7 +281,7 @@ class SnapshotAgentTest {
         agent.offer(replica.begin(store));
         assertThat(agent.isBusy()).isTrue();
 
-        assertThatThrownBy(() -> agent.offer(replica.begin(store))).hasMessageContaining("written already");
+        assertThatThrownBy(() -> agent.offer(replica.begin(store))).hasMessageContaining("still being written");
     }
 
     @Test

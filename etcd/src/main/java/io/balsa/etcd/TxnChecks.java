@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The checks of a request that etcd makes before it looks at its store.
+ * Validates a request in the same way as etcd does before it accesses its store.
  *
  * <p>Threading: stateless. Errors: the methods throw an exception with the gRPC status for the client.
  */

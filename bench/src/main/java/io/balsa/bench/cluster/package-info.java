@@ -1,7 +1,7 @@
 /**
  * The cluster to measure. It has one of three forms ({@link io.balsa.bench.cluster.ClusterForm}): three node processes on this machine,
- * three nodes in this JVM, or a running cluster at given addresses. At its end, the run stops the nodes that it started, and deletes their
- * data.
+ * three nodes in this JVM, or a running cluster at given addresses. When a benchmark run ends, it stops the nodes that it started, and
+ * deletes their data.
  *
  * <p>During a load, {@link io.balsa.bench.cluster.ClusterWatch} queries the nodes for their resource usage. {@link
  * io.balsa.bench.cluster.ClusterEvents} derives events such as elections from the answers.

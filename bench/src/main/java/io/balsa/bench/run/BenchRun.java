@@ -82,8 +82,8 @@ public final class BenchRun {
     /**
      * Prepares a run.
      *
-     * @param source the cluster to measure. The run kills the leader only if it has started the nodes as separate processes. If the cluster
-     *     was already running, the run skips the benchmarks.
+     * @param source the cluster to measure. The run kills the leader only if the run itself has started the nodes as separate processes. If
+     *     the cluster was already running, the run skips the benchmarks.
      * @param directory directory for the results
      * @param dataPlace directory for the nodes' data during the run
      * @param terminal whether {@code out} is a terminal
@@ -135,7 +135,7 @@ public final class BenchRun {
     public RunRecord execute() throws IOException, InterruptedException {
         directory.write(environment);
         if (environment.dataDisk().inMemory()) {
-            problems.add("the data is not on a disk, so the results are not durable: directory="
+            problems.add("the data directory is in memory, so the run does not measure durable writes: directory="
                     + environment.dataDisk().directory() + ", file system="
                     + environment.dataDisk().fileSystem() + "; choose a directory on a disk with --data-dir");
         }

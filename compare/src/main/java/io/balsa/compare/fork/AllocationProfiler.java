@@ -14,7 +14,7 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Measures for each iteration how much memory it allocated, and how often the garbage collector ran.
+ * Measures how much memory each iteration allocates, and how often the garbage collector runs during the iteration.
  *
  * <p>JMH has its own allocation profiler. But in older versions of JMH, that profiler sleeps for half a second after each iteration. A
  * comparison has many short iterations, so with that profiler it would take six times as long.

@@ -74,7 +74,7 @@ public record ForkPlan(
             final int equals = pair.indexOf('=');
             if (equals <= 0) {
                 throw new IllegalArgumentException(
-                        "not a parameter of a benchmark: found=" + pair + ", expected=key=value, in=" + text);
+                        "a benchmark parameter must have the form key=value: found=" + pair + ", in=" + text);
             }
             parameters.put(
                     pair.substring(0, equals).strip(),

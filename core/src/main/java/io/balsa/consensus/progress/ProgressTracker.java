@@ -8,8 +8,8 @@ import io.balsa.consensus.quorum.ZoneQuorum;
 /**
  * Contains the {@link Progress} of all members and computes the index that a quorum has reached.
  *
- * <p>Members are identified by their slot, which is their position in {@link Membership#memberAt}. Arrays that are indexed by slot need
- * neither maps nor allocation. Threading: the owner of the core.
+ * <p>Members are identified by their slot, which is their position in {@link Membership#memberAt}. The slot is an array index, so a lookup
+ * by slot needs no map and allocates nothing. Threading: the owner of the core.
  */
 public final class ProgressTracker {
     private static final Progress[] NO_PROGRESS = {};

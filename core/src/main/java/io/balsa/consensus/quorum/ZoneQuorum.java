@@ -7,10 +7,10 @@ import io.balsa.consensus.membership.Membership;
  * such as a rack or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. A joint membership has two halves,
- * the old and the new voters. The voters of a half may be in fewer than two zones. The condition could then never be met, so it is not
- * checked for that half. But if the membership {@linkplain Membership#needsTwoZones needs two zones}, the leader commits nothing in that
- * case. Such a membership thus guarantees two zones for each entry that this rule commits, even if the leader does not know the zones of
- * disconnected members.
+ * the old and the new voters. If the voters of a half are in fewer than two zones, that half can never meet the condition. The rule then
+ * normally skips that half. But if the membership {@linkplain Membership#needsTwoZones needs two zones}, the leader commits nothing
+ * instead. So with that membership, this rule commits only entries that are in two zones. This holds even if the leader does not know the
+ * zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */

@@ -25,7 +25,7 @@ import org.agrona.MutableDirectBuffer;
  * Otherwise, the new jump points to the previous change. In the newest page of the log, all jumps point to the previous change. With these
  * jumps, a search among n changes of a key needs about log n steps.
  *
- * <p>Threading: stateless. Ownership: the caller keeps the buffers.
+ * <p>Threading: stateless. Ownership: the caller owns the buffers.
  */
 final class ChangeLayout {
     static final int HEADER_LENGTH = 32;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each time the connection is restored, it gets a new session number. Every message contains this number. A session lasts until the
  * connection is interrupted. When a session ends, its messages are lost, even if they are still in the ring.
  *
- * <p>Threading: each ring has one producer and one consumer, which are the nodes at its ends. Any thread may call all other methods.
+ * <p>Threading: one node writes to each ring, and the other node reads from it. Any thread may call the methods of this class.
  */
 final class Wire {
     /** The session number of a wire whose connection is interrupted. */

@@ -53,7 +53,7 @@ public final class SnapshotAgent implements Agent {
     /** Passes a snapshot to the agent, which closes it later. The agent must not be {@link #isBusy busy}. */
     public void offer(final AppliedSnapshot taken) {
         if (busy) {
-            throw new IllegalStateException("a snapshot is being written already: offered=" + taken.head());
+            throw new IllegalStateException("another snapshot is still being written: offered=" + taken.head());
         }
         busy = true;
         // This must be a volatile write. Otherwise onClose could miss the snapshot while this thread misses the closed
@@ -112,7 +112,7 @@ public final class SnapshotAgent implements Agent {
         closeOffered();
         final AppliedSnapshot underWay = snapshot;
         if (underWay != null) {
-            end(underWay, null, new IllegalStateException("the node stopped while the snapshot was written"));
+            end(underWay, null, new IllegalStateException("the node stopped while it was writing the snapshot"));
         }
     }
 

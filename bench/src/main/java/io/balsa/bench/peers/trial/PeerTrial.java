@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param system name of the system, spelled as on the command line
  * @param title display name and version of the system
- * @param round number of the round, from 1
+ * @param round number of the round; the first round is 1
  * @param failure why some loads are missing, or null
  * @param loads the loads that ran, in order
  */

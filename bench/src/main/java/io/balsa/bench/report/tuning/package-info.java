@@ -1,5 +1,5 @@
 /**
- * Renders a search for settings: as tables on a terminal, and as a page.
+ * Shows the results of a search for the best settings, as tables on a terminal and as an HTML page.
  *
  * <pre>
  *   {@link io.balsa.bench.report.tuning.TuningPage}

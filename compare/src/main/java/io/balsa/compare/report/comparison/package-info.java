@@ -14,8 +14,8 @@
  * <p>All forms use the texts of {@link io.balsa.compare.report.comparison.Summary}, so they agree. This package judges nothing; it shows
  * the saved verdicts.
  *
- * <p>Java draws the charts of points as SVG, so they can be printed and need no script. uPlot draws the charts with many lines. Each
- * outcome has a colour, a shape and a word, so it is also clear on paper and to colour-blind readers.
+ * <p>Point charts are generated as SVG, so they can be printed and need no script. Charts with many lines use the JavaScript library uPlot.
+ * Each outcome has a colour, a shape and a word, so it is also clear on paper and to colour-blind readers.
  */
 @NullMarked
 package io.balsa.compare.report.comparison;
