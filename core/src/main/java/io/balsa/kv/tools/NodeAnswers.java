@@ -62,11 +62,18 @@ record NodeAnswers(long clusterId) {
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new ClusterException(withLogTail(
                         "no leader within " + timeout.toMillis() + " ms: nodes running=" + awaited.size() + " of "
-                                + nodes.size(),
+                                + nodes.size() + ", answers=" + awaited.stream().map(this::describeAnswer).toList(),
                         awaited.get(0)));
             }
             NodeProcess.pause();
         }
+    }
+
+    private String describeAnswer(final NodeProcess node) {
+        return "node " + node.member().nodeId() + " at " + node.member().clientAddress() + ": "
+                + status(node)
+                        .map(report -> report.role() + " with leaderId=" + report.leaderId())
+                        .orElse("no answer");
     }
 
     private static void checkRuns(final NodeProcess node) {

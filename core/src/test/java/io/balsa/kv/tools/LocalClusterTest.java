@@ -141,8 +141,10 @@ class LocalClusterTest {
     @Thorough
     @Test
     void shouldGiveTheLeadershipBackToThePreferredNode() {
-        final ClusterProcesses processes = ClusterProcesses.create(folder, 3, firstPort, profile());
+        ClusterProcesses.create(folder, 3, firstPort, profile());
         printed("start");
+        // Read the addresses only now, because the start chooses the free ports again.
+        final ClusterProcesses processes = ClusterProcesses.find(folder).orElseThrow();
 
         assertThat(printed("prefer 2 3")).contains("node 1 restarted", "node 2 restarted", "node 3 restarted");
         printed("kill 2");
