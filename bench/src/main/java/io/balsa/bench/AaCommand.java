@@ -59,9 +59,8 @@ final class AaCommand implements Callable<Integer> {
     @Option(
             names = "--curve",
             paramLabel = "FILE",
-            description =
-                    "Do not measure. Replay all recordings in results/aa, and write an SVG chart. The chart shows"
-                            + " how reliably a slowdown of each size is found.")
+            description = "Do not measure. Replay all recordings in results/aa, and write an SVG chart. The chart shows"
+                    + " how reliably a slowdown of each size is found.")
     private @Nullable Path curve;
 
     @Mixin

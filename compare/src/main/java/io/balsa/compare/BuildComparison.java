@@ -132,8 +132,8 @@ public final class BuildComparison {
                     + " parameters: build=" + label + ", missing=" + added);
         }
         if (!added.isEmpty()) {
-            remarks.add("these benchmarks were not compared, because they are new or their parameters differ: "
-                    + added);
+            remarks.add(
+                    "these benchmarks were not compared, because they are new or their parameters differ: " + added);
         }
         return common;
     }

@@ -54,8 +54,8 @@ final class UnappliedMemberships {
     /** Removes the oldest change after it was applied. */
     void onApplied(final long index) {
         if (count == 0 || indexes[0] != index) {
-            throw new InvariantViolation("the applied membership entry is not the oldest unapplied one: index="
-                    + index + ", expected=" + (count == 0 ? "none" : Long.toString(indexes[0])));
+            throw new InvariantViolation("the applied membership entry is not the oldest unapplied one: index=" + index
+                    + ", expected=" + (count == 0 ? "none" : Long.toString(indexes[0])));
         }
         dropUpTo(index);
     }

@@ -238,8 +238,7 @@ final class SegmentAllocator {
 
     private StorageException unmakable(final IOException e) {
         discardUnfinished();
-        return StorageException.of(
-                "the next log segment (" + segmentBytes + " bytes) cannot be created", directory, e);
+        return StorageException.of("the next log segment (" + segmentBytes + " bytes) cannot be created", directory, e);
     }
 
     /**

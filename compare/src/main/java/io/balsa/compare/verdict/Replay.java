@@ -55,9 +55,8 @@ public final class Replay {
         }
         blocks.values().removeIf(block -> !block.containsKey(ARM_A) || !block.containsKey(ARM_SAME));
         if (blocks.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "no block of the recording contains both of the identical arms: forks=" + recording.size()
-                            + ", arms=" + ARM_A + ", " + ARM_SAME);
+            throw new IllegalArgumentException("no block of the recording contains both of the identical arms: forks="
+                    + recording.size() + ", arms=" + ARM_A + ", " + ARM_SAME);
         }
         numbers = List.copyOf(blocks.keySet());
         benchmarks = recording.stream().map(ForkRecord::key).distinct().sorted().toList();

@@ -105,10 +105,9 @@ final class LossList {
                     + ": only a witness has these entries, without their data;"
                     + " they may have replaced the last entries of this backup");
         }
-        lines.add(
-                "  after " + backup.highestIndex()
-                        + ": entries that only other nodes had. None of them was committed"
-                        + " if these directories are undamaged and belong to a majority of the voters");
+        lines.add("  after " + backup.highestIndex()
+                + ": entries that only other nodes had. None of them was committed"
+                + " if these directories are undamaged and belong to a majority of the voters");
         addEntries(lines);
         addSessions(lines);
         return lines;

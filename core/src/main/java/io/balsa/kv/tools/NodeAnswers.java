@@ -62,7 +62,8 @@ record NodeAnswers(long clusterId) {
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new ClusterException(withLogTail(
                         "no leader within " + timeout.toMillis() + " ms: nodes running=" + awaited.size() + " of "
-                                + nodes.size() + ", answers=" + awaited.stream().map(this::describeAnswer).toList(),
+                                + nodes.size() + ", answers="
+                                + awaited.stream().map(this::describeAnswer).toList(),
                         awaited.get(0)));
             }
             NodeProcess.pause();

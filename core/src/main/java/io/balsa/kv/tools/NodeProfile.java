@@ -102,10 +102,9 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
 
     private static void checkFlag(final Path file, final String line) {
         if (!line.startsWith("-") || MORE_THAN_A_FLAG.matcher(line).find()) {
-            throw new IllegalArgumentException(
-                    "not a JVM flag: file=" + file + ", line=" + line
-                            + "; write one flag per line. Write --flag=value without spaces."
-                            + " Put comments on separate lines");
+            throw new IllegalArgumentException("not a JVM flag: file=" + file + ", line=" + line
+                    + "; write one flag per line. Write --flag=value without spaces."
+                    + " Put comments on separate lines");
         }
     }
 

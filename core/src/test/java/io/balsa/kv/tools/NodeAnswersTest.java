@@ -2,6 +2,7 @@ package io.balsa.kv.tools;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.KvServer;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -18,7 +19,8 @@ class NodeAnswersTest {
     void shouldNameEachNodeWithItsAnswerWhenThereIsNoLeader(@TempDir final Path folder) {
         final Properties settings = new Properties();
         settings.setProperty("segment.bytes", "1m");
-        final String parent = "-D" + KvServer.PARENT_PROPERTY + "=" + ProcessHandle.current().pid();
+        final String parent =
+                "-D" + KvServer.PARENT_PROPERTY + "=" + ProcessHandle.current().pid();
         final NodeProfile profile = new NodeProfile(List.of("-XX:TieredStopAtLevel=1", "-Xmx128m", parent), settings);
         try (ClusterProcesses cluster = ClusterProcesses.create(folder, 2, Ports.free(), profile)) {
             final NodeProcess node = cluster.node(2);
