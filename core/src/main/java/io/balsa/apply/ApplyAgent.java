@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Applies committed entries in log order, sends replies to clients, and executes queries when they are ready.
  *
  * <p>Each entry is applied once. If the egress ring is full, the agent waits until its current reply is sent. A node that does not send
- * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So that node can later answer a client
+ * replies still applies the same entries and stores the same replies in the {@link SessionTable}. Such a node can later answer a client
  * that sends a command again.
  *
  * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and

@@ -47,7 +47,7 @@ public final class ArchiveCheck {
      * Checks the folders of all nodes in an archive.
      *
      * @param archive the {@code archive.dir} of one or more nodes, or one node's folder in that directory
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      * @return one report for each node, at least one
      * @throws IllegalArgumentException if the directory contains no archive
      */

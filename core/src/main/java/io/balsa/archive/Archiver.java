@@ -118,7 +118,7 @@ public final class Archiver implements AutoCloseable {
         final long lastIndex = folder.lastIndex();
         if (lastIndex + 1 < log.firstIndex() && lastIndex < index) {
             final boolean isGap = !folder.isEmpty();
-            // Create the entry file first, because a snapshot does not contain the log's origin (its random id).
+            // Create the entry file before the snapshot, because only that file names the log's origin (its random id).
             // Otherwise, after a crash, entries of another log could be appended after the snapshot.
             archive.entries().beginAfter(index, 0);
             if (tryAdd(archive, snapshot) && isGap) {

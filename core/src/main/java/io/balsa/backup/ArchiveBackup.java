@@ -62,7 +62,7 @@ public final class ArchiveBackup {
      * Reads and checks a whole archive.
      *
      * @param archive the {@code archive.dir} of one or more nodes, or one node's folder in that directory
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      * @throws IllegalArgumentException if the directory contains no archive, or archives of different logs
      */
     public static ArchiveBackup of(final Disk disk, final Path archive, final LongConsumer progress) {

@@ -23,7 +23,7 @@ public final class LogHistory {
      * entries may not be committed yet.
      *
      * @param stateMachine an empty state machine; this method closes it
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      * @return the index of the snapshot from which the replay started, or 0 if no snapshot was used
      * @throws StorageException if the directory cannot be read
      */

@@ -55,7 +55,7 @@ public final class OfflineBackup {
      * Reads the data directories.
      *
      * @param directories data directories of one or more nodes of a cluster; more directories make it more likely that no entry is missing
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      * @throws IllegalArgumentException if the directories belong to different clusters, or contain different logs because their cluster was
      *     started twice
      */

@@ -59,7 +59,7 @@ public record RemainingNode(
     /**
      * Reads a data directory without changing it.
      *
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      * @throws StorageException if it is not the data directory of a node, or cannot be read
      */
     static RemainingNode read(final Disk disk, final Path directory, final LongConsumer progress) {

@@ -128,7 +128,7 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Accepts a linearizable query. It goes to the leader, or to a node set with {@link ClientConfig.Builder#readFrom}. The next poll sends
+     * Accepts a linearizable query. It goes to the leader, or to a node named in {@link ClientConfig.Builder#readFrom}. The next poll sends
      * the request; if many bytes are waiting, it is sent at once.
      *
      * @param length length in bytes, 0 to the cluster's limit

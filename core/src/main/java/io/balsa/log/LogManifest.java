@@ -340,7 +340,7 @@ final class LogManifest implements AutoCloseable {
         do {
             sequence++;
             // The checksum in the file's 8-byte word covers the sequence number. Skip a number that would make the old
-            // word valid again. That can happen if the disk lost a synced write of the slots.
+            // word valid again. A number can occur again if the disk lost a synced write of the slots.
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);

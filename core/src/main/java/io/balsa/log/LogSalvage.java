@@ -36,7 +36,7 @@ public final class LogSalvage implements EntryConsumer {
     /**
      * Returns the entries of all segment files.
      *
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      */
     public static List<EntryRun> runsOf(final Disk disk, final Path dataDirectory, final LongConsumer progress) {
         final StorageIdentity identity = DataDirectory.identityOf(disk, dataDirectory);

@@ -127,12 +127,12 @@ final class SegmentFile {
         return index;
     }
 
-    /** Returns the memory of the file. The file must be pinned. */
+    /** Returns the memory-mapped content of the file. The file must be pinned. */
     UnsafeBuffer buffer() {
         return buffer;
     }
 
-    /** Returns the memory of the file as a {@code ByteBuffer}, for channel I/O. The file must be pinned. */
+    /** Returns the memory-mapped content of the file as a {@code ByteBuffer}, for channel I/O. The file must be pinned. */
     ByteBuffer bytes() {
         return bytes;
     }

@@ -228,8 +228,9 @@ public final class PeerOrigins implements OriginRules {
                             + " node="
                             + nodeId
                             + ", origin=" + own.get() + ", peer=" + peer.peerId() + ", its origin=" + peer.origin()
-                            + ". To keep the data of a majority, first stop all nodes that have the other log, and then"
-                            + " empty their data directories. To keep the data of a minority, do not empty any"
+                            + ". To keep the data of a majority, first stop all nodes whose origin differs from that of"
+                            + " the majority, and then empty their data directories."
+                            + " To keep the data of a minority, do not empty any"
                             + " directory, because no leader could be elected afterwards. Instead, put back the old"
                             + " directories of the majority, or restore a backup");
         }

@@ -56,7 +56,8 @@ final class Newcomers {
         if (settingsOf(nodeId).getBytes(StandardCharsets.UTF_8).length > ClientFrame.MAX_TEXT_LENGTH) {
             throw new IllegalArgumentException("the addresses of the members do not fit into one reply: maxBytes="
                     + ClientFrame.MAX_TEXT_LENGTH
-                    + "; write the new node's settings file yourself, and then run 'balsa cluster add'");
+                    + "; write the new node's settings file yourself, start the node,"
+                    + " and then run 'balsa cluster add I --at ADDRESSES'");
         }
         return nodeId;
     }

@@ -186,9 +186,9 @@ public enum NodeSetting {
             0,
             StateMachine.MAX_COMMAND_VERSION,
             "newest command version to activate"),
-    /** Size of the send queue for each peer; by default, enough for two of the longest messages. It grows for a longer message. */
+    /** Size of the send queue for each peer; by default, enough for two messages within the limits of this node. It grows if needed. */
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
-    /** Size of the receive buffer for each peer; by default, enough for the longest message. It grows for a longer message. */
+    /** Size of the receive buffer for each peer; by default, enough for one message within the limits of this node. It grows if needed. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes in the receive buffer for each peer"),
     /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
     NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 to turn off the warning about connections without TLS"),

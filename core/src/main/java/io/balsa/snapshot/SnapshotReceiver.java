@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
- * <p>At most two such files are kept. A file is deleted when the transfer of a snapshot completes, or when the node has a newer snapshot.
+ * <p>At most two such files are kept. A partial file is deleted when another transfer completes, or when the node has a newer snapshot.
  * {@link #longestBegun} deletes the files of snapshots below a given index. When a third snapshot begins, the shorter of the two existing
  * files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received and checked
  * bytes, not for the length that the sender announces.

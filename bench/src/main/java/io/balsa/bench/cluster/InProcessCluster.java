@@ -51,7 +51,7 @@ public final class InProcessCluster implements BenchCluster {
     /**
      * Prepares a cluster; {@link #start} starts it.
      *
-     * @param place parent of the temporary data directory; it must be on the disk to measure
+     * @param place parent of the temporary data directory; it must be on the disk that you want to measure
      * @param logs directory for the nodes' log file
      * @param profile settings for the nodes; its JVM flags are ignored
      * @throws IOException if the directory or the file cannot be created

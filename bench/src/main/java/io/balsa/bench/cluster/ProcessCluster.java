@@ -44,7 +44,7 @@ public final class ProcessCluster implements BenchCluster {
     /**
      * Prepares a cluster; {@link #start} starts it.
      *
-     * @param place parent of the temporary data directory; it must be on the disk to measure
+     * @param place parent of the temporary data directory; it must be on the disk that you want to measure
      * @param logs directory for the nodes' output, written when the cluster is closed
      * @throws IOException if the directory cannot be created
      */

@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
  */
 public record TlsCost(List<Map<Encryption, Turn>> rounds) {
     /**
-     * One load on one cluster.
+     * The results of one load test on one cluster.
      *
      * @param cpuUs processor time of all nodes per command, in microseconds
      * @param allocatedBytes heap that the leader's threads allocated per command

@@ -74,7 +74,7 @@ public record ForkPlan(
             final int equals = pair.indexOf('=');
             if (equals <= 0) {
                 throw new IllegalArgumentException(
-                        "a benchmark parameter must have the form key=value: found=" + pair + ", in=" + text);
+                        "a benchmark parameter has the wrong form: found=" + pair + ", expected=key=value, in=" + text);
             }
             parameters.put(
                     pair.substring(0, equals).strip(),

@@ -81,7 +81,7 @@ public final class MajorityQuorum {
 
     /**
      * Returns the median of seven values. The lowest and the highest of the first five cannot be the median. So the result is the median of
-     * the other five values.
+     * the five values that remain.
      */
     private static long medianOf7(final long[] v) {
         final long low = lower(lower(v[0], v[1]), lower(v[2], v[3]));

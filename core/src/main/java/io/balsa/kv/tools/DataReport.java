@@ -30,7 +30,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
      * Reads a data directory and verifies all its checksums. If there is damage, reads the directory a second time, because a running node
      * may have changed a file during the first read.
      *
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes of that read
      */
     static DataReport of(final Disk disk, final Path directory, final LongConsumer progress) {
         final DataReport first = ofStopped(disk, directory, progress);

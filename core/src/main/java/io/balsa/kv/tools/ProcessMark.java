@@ -75,8 +75,8 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
     }
 
     /**
-     * Returns whether the given folder is a copy of the node's folder. The process then uses the original folder. If the original no longer
-     * exists, the folder was moved and does not count as a copy.
+     * Returns whether the given folder is a copy of the node's folder. If so, the process belongs to the original folder. If the
+     * original no longer exists, the folder was moved and does not count as a copy.
      */
     boolean isCopyIn(final Path current) {
         final Path original = PathText.parse(folder);

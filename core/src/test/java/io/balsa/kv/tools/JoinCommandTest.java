@@ -99,7 +99,7 @@ class JoinCommandTest {
             members.remove(2);
             ClusterChange.send(members.clientConfig().build(), ClusterOperation.ADD_LEARNER, 2);
 
-            assertThatThrownBy(members::checkRoomForWitness).hasMessageContaining("full nodes=1, witnesses with");
+            assertThatThrownBy(members::checkRoomForWitness).hasMessageContaining("full nodes=1, witnesses including");
         }
     }
 

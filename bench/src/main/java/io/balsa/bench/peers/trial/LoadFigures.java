@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientMicrosPerCommand processor time of the client's process for one command
  * @param refusedShare share of the machine's processor time that the machine did not get, because of its hypervisor or a CPU quota
  * @param otherShare share of the machine's processor time that other programs used
- * @param nodeBytes mean resident memory of the nodes before they were killed; 0 for other loads, or if the system does not report it
+ * @param nodeBytes mean resident memory of the nodes before they were killed; 0 if no nodes were killed, or if the value is unknown
  * @param hlog file of the raw latencies, relative to the run's folder
  */
 public record LoadFigures(
