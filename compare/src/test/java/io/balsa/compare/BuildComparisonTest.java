@@ -44,7 +44,11 @@ class BuildComparisonTest {
         final List<String> remarks = new ArrayList<>();
 
         assertThat(BuildComparison.common(chosen, earlier, "main", remarks)).containsExactly(chosen.get(0));
-        assertThat(remarks).singleElement().asString().contains("were not compared").endsWith(": Log.read, Log.sync, Log.trim");
+        assertThat(remarks)
+                .singleElement()
+                .asString()
+                .contains("were not compared")
+                .endsWith(": Log.read, Log.sync, Log.trim");
     }
 
     private static JmhBenchmark benchmark(final String name, final Map<String, List<String>> parameters) {

@@ -21,6 +21,8 @@ final class MajorityAloneChecker {
     private static final long STEP_NS = 20_000_000L;
     /** A leader without contact steps down, and several elections may follow. */
     private static final long COMMIT_BOUND_NS = 3_000_000_000L;
+    /** Longer than the longest extension of an election timeout after a slow sync. */
+    private static final long SLOW_ELECTION_BOUND_NS = 20_000_000_000L;
     /** Some clients wait for seconds for a leader that no longer responds. */
     private static final long ANSWER_BOUND_NS = 6_000_000_000L;
     /** Time until elections that were running when the leader was found have ended. */
@@ -51,6 +53,9 @@ final class MajorityAloneChecker {
         if (most == 0) {
             return;
         }
+        if (cluster.settings().bearSlowSyncs()) {
+            awaitEndOfSlowElections();
+        }
         if (random.happens(0.5)) {
             // Opens the connections first: only existing ones can be cut in one direction.
             pass(random.between(1, MOST_CALM_MS) * MILLI_NS);
@@ -58,6 +63,26 @@ final class MajorityAloneChecker {
         leaveOut(choose(1 + random.below(most), nodeCount));
         pass(SETTLED_NS);
         keepFromTheLeader(1 + random.below(most), nodeCount);
+    }
+
+    /**
+     * Waits until all nodes follow one leader. A vote that took seconds to sync makes its node wait twice as long for the result of that
+     * election. Such a wait comes from the slow disks before this check, not from the minority.
+     */
+    private void awaitEndOfSlowElections() {
+        final long endNs = cluster.scheduler().nowNs() + SLOW_ELECTION_BOUND_NS;
+        while (!doAllFollowOneLeader()) {
+            require(endNs, "the nodes follow no common leader");
+            pass(STEP_NS);
+        }
+    }
+
+    private boolean doAllFollowOneLeader() {
+        final SimMachine leader = leaderOfOthers();
+        return leader != null
+                && cluster.machines().stream()
+                        .allMatch(machine -> termOf(machine) == termOf(leader)
+                                && nodeOf(machine).raft().leaderId() == leader.nodeId());
     }
 
     /** Checks that the other nodes continue without the minority, and with it after it has returned. */

@@ -31,7 +31,7 @@ final class OperatorStories {
     private static final List<String> TYPOS = List.of("3000000000", "99999999999999999999", "-1", "1;2", "1O", "");
 
     private static final Path BACKUP = Path.of("/backups/daily");
-    private static final Pattern ADVICE = Pattern.compile("file=(\\S+); delete it");
+    private static final Pattern ADVICE = Pattern.compile("file=(\\S+); .*delete it");
 
     /** Term and index of an entry of a much longer log. */
     private static final long FAR = 1L << 40;
