@@ -158,6 +158,38 @@ final class EmptyNodeStories {
         cluster.commit(first.isLeader() ? 1 : 3, 1, 1, 3);
     }
 
+    /**
+     * Node 1 founds a cluster alone, and loses its disk after nodes 2 and 3 have joined. Their messages arrive only after several election
+     * timeouts. It must wait for them, although its own vote is a majority of the initial members.
+     */
+    static void founderIsEmptied(final StoryCluster cluster) {
+        final StoryNode founder = cluster.node(1);
+        IntStream.of(1, 2, 3).forEach(id -> cluster.node(id).firstMembers(1));
+        cluster.start(1, 2, 3);
+        cluster.elect(1, 2, 3);
+        cluster.commit(1, 1);
+        final CompletableFuture<?> addition = founder.running()
+                .node()
+                .changeMembership(
+                        MembershipChange.builder().addVoter(2).addVoter(3).build());
+        cluster.await("nodes 2 and 3 are voters", addition::isDone);
+        addition.join();
+        cluster.commit(1, cluster.random().between(1, 20), 2, 3);
+        empty(cluster, 1);
+        cluster.connectOnly(2, 3);
+        cluster.await(
+                "a successor is elected",
+                () -> cluster.node(2).isLeader() || cluster.node(3).isLeader());
+
+        founder.start();
+        cluster.pass(4 * StoryNode.TIMEOUT_MS);
+
+        SimViolation.require(!founder.isLeader(), MachineDamage.PROPERTY, "node=1 leads a new cluster alone");
+        final int leaderId = cluster.node(2).isLeader() ? 2 : 3;
+        cluster.connectOnly(leaderId, 1, 2, 3);
+        cluster.commit(leaderId, 1, 1, 2, 3);
+    }
+
     private static void empty(final StoryCluster cluster, final int nodeId) {
         cluster.node(nodeId).stop();
         cluster.node(nodeId).use(new SimDisk(), nodeId);

@@ -56,7 +56,8 @@ final class StoryRun {
             new Story("interrupted backup", OperatorStories::backupIsInterrupted),
             new Story("entry in a torn entry", OperatorStories::tornEntryContainsAnother),
             new Story("entry in a damaged entry", OperatorStories::damagedEntryContainsAnother),
-            new Story("stalled handshakes", Stories::handshakesStall));
+            new Story("stalled handshakes", Stories::handshakesStall),
+            new Story("emptied founder", EmptyNodeStories::founderIsEmptied));
 
     private final long seed;
     private long simulatedNs;
