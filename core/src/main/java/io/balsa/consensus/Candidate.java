@@ -17,7 +17,6 @@ final class Candidate {
     private final RaftState state;
     private Membership membership;
     private boolean preVote;
-    private boolean leadershipTransfer;
     private long grantedMask;
     private long rejectedMask;
     private long unaskedMask;
@@ -36,7 +35,7 @@ final class Candidate {
         lateMask = preVote ? lateMask : grantedMask;
         membership = electorate;
         preVote = asPreVote;
-        leadershipTransfer = byTransfer;
+        state.campaignsByTransfer(byTransfer);
         final long own = maskOf(state.nodeId());
         grantedMask = own;
         rejectedMask = 0;
@@ -90,7 +89,7 @@ final class Candidate {
                     membership.memberAt(slot),
                     term,
                     preVote,
-                    leadershipTransfer,
+                    state.campaignsByTransfer(),
                     state.config().priority(),
                     state.lastIndex(),
                     state.lastTerm(),

@@ -143,6 +143,11 @@ public final class RaftStatus {
         return roles.lostEntries().mayAnswer();
     }
 
+    /** Returns whether a leader asked this node to start its latest election. */
+    public boolean campaignedByTransfer() {
+        return state.campaignsByTransfer();
+    }
+
     /** Returns the target of the current leadership transfer, 0 for none. */
     public int transferTargetId() {
         return transfer.targetId();

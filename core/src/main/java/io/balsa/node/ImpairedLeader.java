@@ -10,6 +10,7 @@ import io.balsa.consensus.membership.Membership;
  * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
  * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
+ * The node waits only if a transfer returned the leadership. An ordinary election says nothing about the other disks.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
  * leader cannot conclude that the other disks are full too. Its first wait is therefore short. Each time the leadership returns, the node
@@ -29,7 +30,7 @@ final class ImpairedLeader {
     private final int firstKeepTicks;
     /**
      * Length of the next pause in leadership transfers, in ticks. A pause begins when this node loses leadership while its disk is full.
-     * If the node becomes leader again during the pause, it starts no transfer until the pause ends.
+     * If a transfer makes the node leader again during the pause, it starts no transfer until the pause ends.
      */
     private int keepTicks;
 
@@ -58,8 +59,10 @@ final class ImpairedLeader {
      */
     void tick(final Raft raft, final boolean isFull, final boolean isLoading) {
         final boolean hasLostOffice = wasLeading && !raft.isLeader();
+        final boolean isElected =
+                !wasLeading && raft.isLeader() && !raft.status().campaignedByTransfer();
         wasLeading = raft.isLeader();
-        restTicks = Math.max(restTicks - 1, -1);
+        restTicks = isElected ? -1 : Math.max(restTicks - 1, -1);
         if (!isFull && !isLoading) {
             askedId = 0;
             restTicks = -1;

@@ -29,8 +29,13 @@ class ImpairedLeaderTest {
                 return type == boolean.class ? Boolean.TRUE : type == long.class ? 0L : null;
             });
 
+    /** Makes this node leader by a transfer. */
     private void lead() {
-        raft.campaign();
+        raft.onTimeoutNow(2, raft.term());
+        win();
+    }
+
+    private void win() {
         raft.drain(output);
         raft.onPersisted(sequence);
         raft.onVoteReply(2, raft.term(), false, true);
@@ -63,6 +68,21 @@ class ImpairedLeaderTest {
         tickFull(ImpairedLeader.LONG_REST * TICKS_BETWEEN);
         assertThat(raft.status().transferTargetId()).isZero();
         tickFull(1);
+        assertThat(raft.status().transferTargetId()).isEqualTo(3);
+    }
+
+    /** No other node has returned the leadership. So their disks may have space. */
+    @Test
+    void shouldAskImmediatelyWhenItWinsAnOrdinaryElection() {
+        lead();
+        tickFull(1);
+        raft.stepDown();
+        tickFull(1);
+        raft.campaign();
+        win();
+
+        tickFull(1);
+
         assertThat(raft.status().transferTargetId()).isEqualTo(3);
     }
 
