@@ -10,7 +10,9 @@ import io.balsa.consensus.membership.Membership;
  * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
  * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
- * The node waits only if a transfer returned the leadership. An ordinary election says nothing about the other disks.
+ *
+ * <p>An ordinary election says nothing about the other disks. So after the first one that it wins, the node asks again at once. After each
+ * further one it waits longer, because the other nodes may be unable to win an election.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
  * leader cannot conclude that the other disks are full too. Its first wait is therefore short. Each time the leadership returns, the node
@@ -33,6 +35,8 @@ final class ImpairedLeader {
      * If a transfer makes the node leader again during the pause, it starts no transfer until the pause ends.
      */
     private int keepTicks;
+    /** Longest pause after the next ordinary election that this node wins, in ticks; -1 for no pause. */
+    private int electedRestTicks = -1;
 
     private int askedId;
     private int restTicks;
@@ -62,11 +66,16 @@ final class ImpairedLeader {
         final boolean isElected =
                 !wasLeading && raft.isLeader() && !raft.status().campaignedByTransfer();
         wasLeading = raft.isLeader();
-        restTicks = isElected ? -1 : Math.max(restTicks - 1, -1);
+        restTicks = Math.max(restTicks - 1, -1);
+        if (isElected) {
+            restTicks = Math.min(restTicks, electedRestTicks);
+            electedRestTicks = Math.min(Math.max(2 * electedRestTicks, ticksBetween), LONG_REST * ticksBetween);
+        }
         if (!isFull && !isLoading) {
             askedId = 0;
             restTicks = -1;
             keepTicks = firstKeepTicks;
+            electedRestTicks = -1;
         } else if (isLoading) {
             restTicks = Math.min(restTicks, ticksBetween);
         } else if (hasLostOffice) {

@@ -86,6 +86,22 @@ class ImpairedLeaderTest {
         assertThat(raft.status().transferTargetId()).isEqualTo(3);
     }
 
+    /** The other nodes cannot win, for example because they cannot reach each other. Each attempt interrupts the queries. */
+    @Test
+    void shouldAskLessOftenWhenItWinsEveryElection() {
+        int askedCount = 0;
+        for (int time = 0; time < 12; time++) {
+            raft.campaign();
+            win();
+            tickFull(10 * TICKS_BETWEEN);
+            askedCount += raft.status().transferTargetId() == 0 ? 0 : 1;
+            raft.stepDown();
+            tickFull(1);
+        }
+
+        assertThat(askedCount).isEqualTo(5);
+    }
+
     /** The other disks may have space, because the other nodes always return the leadership to this one. */
     @Test
     void shouldAskAgainSoonerWhenItIsThePreferredLeader() {
