@@ -17,6 +17,7 @@ final class Candidate {
     private final RaftState state;
     private Membership membership;
     private boolean preVote;
+    private boolean leadershipTransfer;
     private long grantedMask;
     private long rejectedMask;
     private long unaskedMask;
@@ -35,11 +36,16 @@ final class Candidate {
         lateMask = preVote ? lateMask : grantedMask;
         membership = electorate;
         preVote = asPreVote;
-        state.campaignsByTransfer(byTransfer);
+        leadershipTransfer = byTransfer;
         final long own = maskOf(state.nodeId());
         grantedMask = own;
         rejectedMask = 0;
         unaskedMask = (membership.incomingMask() | membership.outgoingMask()) & ~own;
+    }
+
+    /** Returns whether a leader asked this node to start its latest election. */
+    boolean isByTransfer() {
+        return leadershipTransfer;
     }
 
     /** Removes all votes, because this node is now leader or follower. */
@@ -89,7 +95,7 @@ final class Candidate {
                     membership.memberAt(slot),
                     term,
                     preVote,
-                    state.campaignsByTransfer(),
+                    leadershipTransfer,
                     state.config().priority(),
                     state.lastIndex(),
                     state.lastTerm(),

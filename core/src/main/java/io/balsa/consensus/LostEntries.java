@@ -47,10 +47,8 @@ final class LostEntries {
     private final RaftState state;
     private final ReadIndexQueue reads;
 
-    /** Index of the loss, as read from the disk when this node started; 0 for none. */
-    private final long storedIndex;
-
-    private final long termAtStart;
+    /** Index of the loss that was stored when this node started. It is 0 if there was none, or if it no longer counts. */
+    private long storedIndex;
 
     /** Minimum index that must be committed and durable here before this node may vote, 0 if it has lost nothing. */
     private long voteFromIndex;
@@ -72,7 +70,6 @@ final class LostEntries {
         this.reads = reads;
         this.voteFromIndex = voteFromIndex;
         storedIndex = voteFromIndex;
-        termAtStart = state.term();
     }
 
     /** Returns whether this node may answer its leader. The result is false only during step 1 of the recovery. */
@@ -88,8 +85,7 @@ final class LostEntries {
     }
 
     private long neededIndex() {
-        final boolean countsStored = state.term() == termAtStart || storedIndex == RecoveredState.NEVER;
-        return countsStored ? Math.max(voteFromIndex, storedIndex) : voteFromIndex;
+        return Math.max(voteFromIndex, storedIndex);
     }
 
     /**
@@ -134,6 +130,9 @@ final class LostEntries {
     void onTermEnd() {
         if (mayVote()) {
             voteFromIndex = 0;
+        }
+        if (storedIndex != RecoveredState.NEVER) {
+            storedIndex = 0;
         }
     }
 

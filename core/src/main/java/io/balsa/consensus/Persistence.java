@@ -28,9 +28,14 @@ final class Persistence {
      */
     private static final int MAX_RUNS = 64;
 
-    private long[] firstSequences = new long[1];
-    private long[] indexOffsets = new long[1];
-    private long[] lastIndexes = new long[1];
+    private static final int FIRST_SEQUENCE = 0;
+    private static final int INDEX_OFFSET = 1;
+    private static final int LAST_INDEX = 2;
+    private static final int RUN_LENGTH = 3;
+
+    /** The three values of each run, the oldest run first. One array needs less memory than three, and a process may have many groups. */
+    private long[] runs = new long[RUN_LENGTH];
+
     private int runCount;
 
     private long issuedSequence;
@@ -100,17 +105,17 @@ final class Persistence {
         persistedSequence = sequence;
         // Keep a run until the first write of the next run is durable. Until then, a part of the earlier run may not be
         // durable.
-        while (runCount > 1 && firstSequences[1] <= sequence) {
+        while (runCount > 1 && runs[RUN_LENGTH + FIRST_SEQUENCE] <= sequence) {
             countOldestRun(sequence);
             dropOldestRun();
         }
-        if (runCount > 0 && firstSequences[0] <= sequence) {
+        if (runCount > 0 && runs[FIRST_SEQUENCE] <= sequence) {
             countOldestRun(sequence);
         }
     }
 
     private void countOldestRun(final long sequence) {
-        persistedIndex = Math.max(persistedIndex, Math.min(lastIndexes[0], sequence + indexOffsets[0]));
+        persistedIndex = Math.max(persistedIndex, Math.min(runs[LAST_INDEX], sequence + runs[INDEX_OFFSET]));
     }
 
     /** Requests a write of the hard state if it has changed. */
@@ -136,7 +141,7 @@ final class Persistence {
         }
         requestedIndex = lastIndex;
         issuedSequence += lastIndex - firstIndex + 1;
-        lastIndexes[runCount - 1] = lastIndex;
+        runs[(runCount - 1) * RUN_LENGTH + LAST_INDEX] = lastIndex;
         output.onAppend(issuedSequence, firstIndex, lastIndex);
         return true;
     }
@@ -145,28 +150,25 @@ final class Persistence {
         runEnded = false;
         if (runCount == MAX_RUNS) {
             runCount--; // the new run replaces the most recent run, see MAX_RUNS
-        } else if (runCount == firstSequences.length) {
-            firstSequences = doubled(firstSequences);
-            indexOffsets = doubled(indexOffsets);
-            lastIndexes = doubled(lastIndexes);
+        } else if (runCount * RUN_LENGTH == runs.length) {
+            runs = doubled(runs);
         }
-        firstSequences[runCount] = firstSequence;
-        indexOffsets[runCount] = firstIndex - firstSequence;
+        runs[runCount * RUN_LENGTH + FIRST_SEQUENCE] = firstSequence;
+        runs[runCount * RUN_LENGTH + INDEX_OFFSET] = firstIndex - firstSequence;
         runCount++;
     }
 
     private void endRuns(final long lastIndex) {
         runEnded = true;
         for (int run = 0; run < runCount; run++) {
-            lastIndexes[run] = Math.min(lastIndexes[run], lastIndex);
+            final int place = run * RUN_LENGTH + LAST_INDEX;
+            runs[place] = Math.min(runs[place], lastIndex);
         }
     }
 
     private void dropOldestRun() {
         runCount--;
-        System.arraycopy(firstSequences, 1, firstSequences, 0, runCount);
-        System.arraycopy(indexOffsets, 1, indexOffsets, 0, runCount);
-        System.arraycopy(lastIndexes, 1, lastIndexes, 0, runCount);
+        System.arraycopy(runs, RUN_LENGTH, runs, 0, runCount * RUN_LENGTH);
     }
 
     private static long[] doubled(final long[] values) {

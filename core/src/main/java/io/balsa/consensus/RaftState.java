@@ -20,7 +20,6 @@ final class RaftState {
     private int leaderId;
     private long commitIndex;
     private long bindingCommitIndex;
-    private boolean campaignsByTransfer;
     private long pendingSnapshotIndex;
 
     RaftState(final RaftConfig config, final RecoveredState recovered, final Persistence persistence) {
@@ -242,14 +241,5 @@ final class RaftState {
     /** Returns whether another log is at least as up to date as this node's log (paper, 5.4.1). */
     boolean isUpToDate(final long candidateLastIndex, final long candidateLastTerm) {
         return candidateLastTerm > lastTerm() || (candidateLastTerm == lastTerm() && candidateLastIndex >= lastIndex());
-    }
-
-    /** Returns whether a leader asked this node to start its latest election. */
-    boolean campaignsByTransfer() {
-        return campaignsByTransfer;
-    }
-
-    void campaignsByTransfer(final boolean byTransfer) {
-        campaignsByTransfer = byTransfer;
     }
 }

@@ -145,7 +145,7 @@ public final class RaftStatus {
 
     /** Returns whether a leader asked this node to start its latest election. */
     public boolean campaignedByTransfer() {
-        return state.campaignsByTransfer();
+        return roles.candidate().isByTransfer();
     }
 
     /** Returns the target of the current leadership transfer, 0 for none. */

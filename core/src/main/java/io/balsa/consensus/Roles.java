@@ -7,15 +7,13 @@ import io.balsa.consensus.quorum.VoteResult;
 /**
  * Manages the role of a node and the changes between roles (paper, figure 4).
  *
- * <p>All role changes happen in this class. So each change can end everything that belongs to the old role, such as reads, transfers and
- * stored answers.
+ * <p>All role changes happen in this class. It ends the unfinished work of the old role: reads, transfers and unsent answers.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
-
     /** Longest expected sync time of another voter, in election timeouts. A disk that hung once must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
@@ -70,6 +68,10 @@ final class Roles {
 
     Follower follower() {
         return follower;
+    }
+
+    Candidate candidate() {
+        return candidate;
     }
 
     Leader leader() {
@@ -156,15 +158,13 @@ final class Roles {
 
     private void tickFollower() {
         follower.tick();
-        // Wait while a vote is being written to disk. A new term would cancel the vote and need another sync. With slow
-        // disks, this could repeat forever.
+        // Wait until a vote is durable. A new term would cancel it, and with slow disks this could repeat forever.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
             if (isPromotable()) {
                 campaign(state.config().preVote(), false);
             } else {
                 timer.restart();
-                // Forget the leader, so that the waiting reads are rejected. Otherwise they could wait forever for a
-                // new leader.
+                // Forget the leader, so that the waiting reads are rejected. Otherwise they could wait forever.
                 becomeFollower(state.term(), 0);
             }
         }
