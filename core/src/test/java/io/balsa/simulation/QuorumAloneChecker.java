@@ -81,7 +81,8 @@ final class QuorumAloneChecker {
         }
         final SimMachine leader = cluster.leader();
         if (leader != null && isDispensable(leader) && random.happens(SPECIAL)) {
-            if (random.happens(0.5)) {
+            // A preferred leader could take over between the two changes. The removed voter would then not return.
+            if (random.happens(0.5) || cluster.settings().hasPreferredLeader()) {
                 goOnWithoutRoom(leader);
             } else {
                 loseLeaderAfterAChange(leader);
