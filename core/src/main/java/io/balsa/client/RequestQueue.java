@@ -50,7 +50,7 @@ final class RequestQueue {
     /**
      * Adds a request, and waits for room if necessary. Returns false if the wait times out; the request is then not in the queue.
      *
-     * @throws InterruptedException if the thread is interrupted while it waits for room; the request is then not in the queue
+     * @throws InterruptedException if the thread is interrupted before the request has a place; the request is then not in the queue
      */
     boolean offer(final Request request, final long waitNs) throws InterruptedException {
         if (!Thread.currentThread().isInterrupted() && (offerAtOnce(request) || addAndWait(request, waitNs))) {

@@ -19,8 +19,8 @@ enum WrongPort {
     }
 
     /**
-     * Returns whether another connection attempt would fail for the same reason. A client with optional TLS can still succeed, because it
-     * uses TLS in the next attempt.
+     * Returns whether another connection attempt would fail for the same reason. If the node requires TLS, a client with optional TLS can
+     * still succeed, because it uses TLS in the next attempt.
      */
     boolean isFinalFor(final ClientConfig config) {
         return this == FOR_NODES || config.isPlain();

@@ -3,7 +3,7 @@ package io.balsa.codec;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Checks that the JVM allows access to buffers. This access needs a flag on the JVM's command line.
+ * Checks that the JVM allows access to buffers. This access needs the flag {@code --add-opens}, or its equivalent in the manifest.
  *
  * <p>Threading: any thread.
  */

@@ -7,9 +7,9 @@ import io.balsa.consensus.progress.ProgressTracker;
  * In a round, the leader sends one message to each follower and collects the answers (dissertation, 6.4).
  *
  * <p>The lease works as follows. If a quorum has answered a round, the members of that quorum still accepted this leader after the round
- * had started. After their answer, they do not vote until the minimum election timeout has passed. So no other node can become leader until
- * {@code leaseDurationNs} after the <em>start</em> of the round. The clocks must not drift apart too far: the drift must be less than the
- * election timeout minus the lease duration.
+ * had started. After they receive the message, they do not vote until the minimum election timeout has passed. So no other node can
+ * become leader until {@code leaseDurationNs} after the <em>start</em> of the round. The clocks must not drift apart too far: the drift
+ * must be less than the election timeout minus the lease duration.
  *
  * <p>The leader compares the clock with the end of the lease each time a read is requested. So a process that was paused notices that its
  * lease has ended, and uses a round instead. After this leader has asked another node to start an election, there is no lease for the rest

@@ -191,8 +191,8 @@ public interface RaftOutput {
     void onReadReady(long readId, long index);
 
     /**
-     * Rejects all reads up to {@code readId} that were not reported as ready. The leader that had to confirm them is no longer this node's
-     * leader.
+     * Rejects all reads up to {@code readId} that were not reported as ready. The term, the leader or this node's role has changed before
+     * they were confirmed.
      */
     void onReadRefused(long readId);
 

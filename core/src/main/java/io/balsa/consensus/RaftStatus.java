@@ -169,7 +169,7 @@ public final class RaftStatus {
         return roles.isLeader() && roles.leader().hasForfeitedLease();
     }
 
-    /** Returns whether an entry needs copies in two zones before it is committed. This rule is called "group commit" here. */
+    /** Returns whether "group commit" is enabled: a commit then needs copies in two zones. {@code ZoneQuorum} lists the exceptions. */
     public boolean groupCommit() {
         return tracker.groupCommit();
     }

@@ -141,8 +141,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes to the value of the last record. The value stays truncated if one transaction has set the key twice and this is
-     * the first value. A read at that revision finds only the later value.
+     * Adds the next bytes to the value of the last record. The value stays truncated if one transaction has set it and then replaced or
+     * deleted it. A read at that revision does not find such a value.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;
