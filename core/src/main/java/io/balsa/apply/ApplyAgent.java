@@ -62,7 +62,7 @@ public final class ApplyAgent implements Agent {
     private final AtomicLong appliedIndex = new AtomicLong();
     private volatile boolean awaitingRestore;
     private boolean placed;
-    /** Whether the current entry has advanced the clock, and some timers that are now due have not been handled yet. */
+    /** Whether the current entry is an unfinished time entry: a timer has just expired, and more timers may be due. */
     private boolean isInEntry;
     /** Whether the state machine has changed since the last call of {@link StateMachine#onBatchEnd}. */
     private boolean hasChanged;

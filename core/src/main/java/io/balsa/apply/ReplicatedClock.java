@@ -37,7 +37,7 @@ final class ReplicatedClock implements Timers {
      * Sets the clock to the time in an entry, and expires at most one timer. This limit lets the node handle messages between two timers,
      * even if a million timers are due.
      *
-     * @return whether all timers that are due have expired; otherwise this method must be called again with the same entry
+     * @return true if no timer was due, so the entry is complete; otherwise this method must be called again with the same entry
      */
     boolean onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, TimeEntryDecoder.BLOCK_LENGTH);

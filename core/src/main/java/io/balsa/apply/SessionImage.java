@@ -31,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as
- * the original table would. The table limits its stored replies, so the size of the copy is limited, too.
+ * the original table would. As in the table, {@code max reply bytes} and the windows limit the size of the copy.
  *
  * <p>Threading: created by the apply thread, then used by one other thread. Ownership: this object owns its memory.
  */

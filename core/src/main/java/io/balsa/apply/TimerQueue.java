@@ -45,7 +45,7 @@ final class TimerQueue {
     private final DueTimers due = new DueTimers(index, BATCH);
     /** Current time of the wheel. No timer expires before this time. */
     private long now;
-    /** Time of the wheel when {@code cascadeEarly} last moved timers to lower levels. */
+    /** Time of the wheel at the last call of {@code cascadeEarly}. */
     private long cascadedAt;
 
     private long nextExpiry = Timers.NOT_SCHEDULED;

@@ -40,7 +40,8 @@ import org.agrona.collections.MutableReference;
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
     /**
-     * The archive is known to be complete up to a certain time. A requested time is rejected if it is more than this much later.
+     * A time mark gives only an interval in which its entries were applied. A requested time inside such an interval is rejected if it is
+     * more than this much after the interval's start.
      */
     private static final long MOST_DOUBT_MS = 5_000;
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after a majority of the nodes
- * is lost. You can also use it to get the state from before an operator's mistake. This class combines the snapshots and logs of all
+ * is lost. You can also use it to get the state from before a mistake. This class combines the snapshots and logs of all
  * directories, and applies the result to the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.

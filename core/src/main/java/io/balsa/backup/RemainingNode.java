@@ -74,7 +74,7 @@ public record RemainingNode(
         final LogInspection log = isDamaged ? DirectoryInspector.inspectBehind(disk, directory, newest) : found.log();
         final boolean isConnected = newest.reaches(log.baseIndex());
         // A node discards its log if the log conflicts with a received snapshot. But the node may have stopped before
-        // it could discard the log. So use the log only if it has the snapshot's last entry.
+        // it could discard the log. So use the log only if its term at the snapshot's index matches the snapshot.
         final boolean isContinued =
                 isConnected && DirectoryInspector.termAt(disk, log, newest.index()) == newest.term();
         final LastEntry last = isContinued ? LastEntry.of(log) : new LastEntry(newest.index(), newest.term());

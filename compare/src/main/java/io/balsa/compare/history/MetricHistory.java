@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key identifies the row
  * @param points at least one point, sorted by commit and then by the time of the measurement
- * @param changes the places where the metric moves to a new value and stays there, in the order of the points
+ * @param changes the places where the metric clearly rises or falls, in the order of the points
  */
 public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /** The accepted probability of a false alarm. In a false alarm, the history blames a commit although the speed of the code did not change. */

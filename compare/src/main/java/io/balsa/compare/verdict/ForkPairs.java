@@ -82,7 +82,7 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     }
 
     /**
-     * Returns the logarithm of the ratio B / A for each pair. If the quantity is a duration, the result is the median over the rounds of
+     * Returns the logarithm of the ratio B / A for each pair. For wall time and processor time, this is the median over the rounds of
      * the pair. In a round, each of the two forks runs one iteration. These two iterations run directly one after the other, so a
      * disturbance usually affects both.
      */

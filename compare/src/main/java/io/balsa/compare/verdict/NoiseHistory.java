@@ -48,8 +48,8 @@ public final class NoiseHistory {
     }
 
     /**
-     * Returns how much the results of identical code vary between measuring sessions. The value is a guess if the benchmark has too few
-     * recordings.
+     * Returns how much the results of identical code vary between measuring sessions. If the benchmark has too few recordings, a default
+     * value is used in their place.
      */
     public SessionSpread spread(final String key, final Quantity quantity) {
         return SessionSpread.of(

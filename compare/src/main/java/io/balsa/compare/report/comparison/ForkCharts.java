@@ -103,8 +103,8 @@ final class ForkCharts {
     }
 
     /**
-     * Returns a function that gives the percentage of a fork's time that was spent on something, such as waiting for a disk. The function
-     * takes the median over a fork's iterations. It gives NaN if the kernel does not report the share.
+     * Returns a function that gives a measure of the whole machine's load, such as disk pressure, in percent. The function takes the median
+     * over a fork's iterations. It gives NaN if the kernel does not report the value.
      */
     private static ToDoubleFunction<ForkRecord> share(final Function<Iteration, @Nullable Double> part) {
         return fork -> PERCENT

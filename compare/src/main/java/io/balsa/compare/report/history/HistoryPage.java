@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes histories as an HTML page, with a section per machine and a chart per metric. A shaded area shows the spread. A vertical line
- * shows where the metric moves to a new value and stays there.
+ * marks each clear rise or fall of the metric.
  *
  * <p>The page links to the reports of all runs and comparisons that still exist.
  */

@@ -27,7 +27,7 @@ public final class HistoryTables {
     private HistoryTables() {}
 
     /**
-     * Returns a table with one row per measurement. It shows the change from the previous measurement, and marks each lasting rise or
+     * Returns a table with one row per measurement. It shows the change from the previous measurement, and marks each clear rise or
      * fall of the value.
      */
     public static Table points(final MetricHistory history) {
@@ -50,7 +50,7 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns one table with the changes of all metrics. A change is a lasting rise or fall of a metric's value. */
+    /** Returns one table with the changes of all metrics. A change is a clear rise or fall of a metric's value. */
     public static Table changes(final List<MetricHistory> histories) {
         final Table table =
                 new Table("Changes of level", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
