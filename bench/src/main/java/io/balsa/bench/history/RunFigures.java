@@ -17,9 +17,8 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
 /**
- * Extracts figures from a benchmark run, to store them in the history. For a workload, each figure is computed over the whole measured
- * time. To find its spread, the figure is also computed for each time interval. The spread is half of the interquartile range of these
- * values.
+ * Extracts figures from a benchmark run, to store them in the history. Each figure of a load covers the whole measured time. Throughput,
+ * p50 and p99 are also computed for each time interval. The spread of such a figure is half of the interquartile range of these values.
  */
 public final class RunFigures {
     private static final double NS_PER_MS = 1e6;

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import org.HdrHistogram.Histogram;
 
 /**
- * One measurement of the disk and the loopback network, and the lower limit for latency that follows from it. This limit is the time that
- * the hardware alone needs for a commit. The speed of a disk changes from hour to hour. So a run makes several probes, and each result is
- * compared with the probe nearest in time.
+ * One measurement of the disk and the loopback network, and the limit that follows from it. The limit is the time that the hardware alone
+ * needs for a typical commit. The speed of a disk changes from hour to hour. So a run makes several probes, and each result is compared
+ * with the probe nearest in time.
  *
  * @param name name of the probe
  * @param atSeconds time of the probe, counted from the start of the run

@@ -21,7 +21,8 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     private static final Path QUOTA = Path.of("/sys/fs/cgroup/cpu.stat");
 
     /**
-     * Number of fields after the word "cpu" in the first line of {@code /proc/stat}: user, nice, system, idle, iowait, irq, softirq, steal.
+     * Number of fields that this class reads from the first line of {@code /proc/stat}, after the word "cpu": user, nice, system, idle,
+     * iowait, irq, softirq, steal.
      */
     private static final int FIELDS = 8;
 

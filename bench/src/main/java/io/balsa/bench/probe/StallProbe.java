@@ -99,8 +99,8 @@ public final class StallProbe {
     }
 
     /**
-     * Returns whether the given times all fall at about the same offset within the quota period. To compare the offsets, the method treats
-     * each time as an angle. One period is a full circle.
+     * Returns whether most of the given times fall at about the same offset within the quota period. To compare the offsets, the method
+     * treats each time as an angle. One period is a full circle.
      */
     static boolean isRegular(final long[] momentsNs) {
         double x = 0;

@@ -101,7 +101,7 @@ final class StageBars {
 
     /**
      * Returns the start of the bar for the leader's own sync. That sync starts together with the second stage, and runs in parallel with
-     * the later stages.
+     * that stage and the later ones.
      */
     private static double beginOfBeside(final StageRecord.Group group) {
         return group.partsNs().get(0);

@@ -58,8 +58,8 @@ public record LoadRecord(
      * @param service latency from the actual time of sending
      * @param hiccup how late a sleeping thread of the load generator's JVM woke up during the load; null in older runs, which did not
      *     measure it
-     * @param limitMultipleP50 median response time divided by the hardware's minimum commit time (the limit), as measured by the load's
-     *     probe; null if the nodes ran on other machines
+     * @param limitMultipleP50 median response time divided by the limit of the load's probe, which is the time that the hardware alone
+     *     needs for a typical commit; null if the nodes may have run on other machines
      * @param limitMultipleP99 99th percentile of the response time divided by the same limit, or null
      * @param refusedShare share of the machine's processor time that its hypervisor or a CPU quota withheld during the load, 0 to 1; null
      *     if unknown

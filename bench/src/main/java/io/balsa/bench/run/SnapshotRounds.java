@@ -41,8 +41,8 @@ public final class SnapshotRounds implements AutoCloseable {
     private static final long PAUSE_MS = 100;
 
     /**
-     * The latencies of one load phase without a snapshot, and of one load phase while the leader writes a snapshot. A latency counts from
-     * the time at which the command should have been sent.
+     * The latencies of one load without a snapshot, and of one load while the leader writes a snapshot. A latency counts from the time at
+     * which the command should have been sent.
      */
     public record Round(LatencySummary without, LatencySummary with) {
         /** Returns the 99.9th percentile with a snapshot, divided by the same percentile without a snapshot. */

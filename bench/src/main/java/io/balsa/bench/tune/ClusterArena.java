@@ -147,10 +147,10 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * Checks the result of a load phase. An open loop passes even if it slightly missed its rate. A normal benchmark run requires that
-     * 99% of the commands are answered before the end of the loop. But in a trial of a few seconds, a single stall at the end delays more
-     * than 1% of the commands. Accepting such a trial is safe: all commands are still answered, and their latencies include the delay,
-     * because they count from the intended time of sending.
+     * Checks the result of a load. An open loop passes even if it slightly missed its rate. A normal benchmark run requires that 99% of the
+     * commands are answered before the end of the loop. But in a trial of a few seconds, a single stall at the end delays more than 1% of
+     * the commands. Accepting such a trial is safe: all commands are still answered, and their latencies include the delay, because they
+     * count from the intended time of sending.
      */
     private static void check(final LoadSpec spec, final LoadResult result) {
         final String failure = result.failure(0);

@@ -10,8 +10,8 @@ import java.io.IOException;
 /**
  * Encodes messages of Protocol Buffers. The entries of maps are sorted, so that equal messages give equal bytes.
  *
- * <p>An old build skips fields that it does not know. So if you add a field to a command, the old build would ignore it. Therefore use
- * {@link io.balsa.typed.Codecs#needing} to require a new command version for commands that have the new field.
+ * <p>An old build skips fields that it does not know. So if you add a field to a command, use {@link io.balsa.typed.Codecs#needing} to
+ * require a new command version for commands that have the new field.
  *
  * <p>Threading: immutable.
  */

@@ -34,7 +34,7 @@ final class BalsaNode {
             config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
         } else {
             // Keep the log short, so that the node soon reuses its segment files. With the default settings, a node
-            // reuses files only after it has written several gigabytes.
+            // reuses files much later, because its first snapshot waits for a million entries or 1 GiB of log.
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }

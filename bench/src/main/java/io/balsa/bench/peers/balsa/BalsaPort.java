@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * sequence numbers both increase by one with each command, so the tag of a reply can be computed from its sequence number.
  */
 final class BalsaPort implements PeerClient, ReplyHandler {
-    /** Limit for the outstanding commands of all clients together. */
+    /**
+     * Limit for the outstanding commands of all clients together. For large commands, the clients also get a larger buffer than the
+     * default.
+     */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
     private static final int RETAINED_COMMANDS = 512;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the command line of a JVM. For every system, the JVMs of the client and of the nodes have the same flags. */
+/** Creates the command line of a JVM. All systems use the same flags, both for the client and for the nodes that run on a JVM. */
 public final class JvmCommand {
     private static final List<String> FLAGS = List.of(
             "-Xms1g",

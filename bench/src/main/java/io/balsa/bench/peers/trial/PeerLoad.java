@@ -43,7 +43,7 @@ public record PeerLoad(
         return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null);
     }
 
-    /** Returns a workload that writes {@code logMegabytes} to the log, and then kills and restarts all nodes. */
+    /** Returns a workload that writes {@code logMegabytes} to the log in a closed loop, and then kills and restarts all nodes. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
         return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null);
     }
