@@ -6,7 +6,7 @@ import java.util.zip.CRC32;
 /**
  * Computes the checksums that show whether a sector has changed. It uses CRC32, not the CRC32C of entries. A complete frame includes its
  * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). CRC32C would therefore
- * miss a change in a sector that contains only whole frames.
+ * not notice if whole frames in a sector were replaced by other frames of the same lengths.
  *
  * <p>Threading: one owner at a time.
  */

@@ -154,7 +154,7 @@ final class TwoSlotFile implements AutoCloseable {
         return file.word(WORD_OFFSET);
     }
 
-    /** Reads the value of {@link #word} from the file. Returns 0 if the disk cannot read the page with that value. */
+    /** Reads the value of {@link #word} from the file. Returns 0 if this fails and slot 1 was already found unreadable. */
     long readWord() throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try {

@@ -8,8 +8,8 @@ import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. A peer's log has a
- * different origin if the cluster was started twice with empty directories. Such a peer gets only the origin and no other message. To the
+ * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. A peer's log may
+ * come from a separate start of the cluster with empty directories. Such a peer gets only the origin and no other message. To the
  * consensus core, that peer seems to be disconnected.
  *
  * <p>Threading: the same rules as for the wrapped {@link Transport}.

@@ -10,7 +10,7 @@ import org.agrona.concurrent.AgentInvoker;
  * separately.
  *
  * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. An agent that has ended does
- * nothing.
+ * nothing. Errors go to the same handlers as in the other threading modes.
  */
 final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;

@@ -26,7 +26,7 @@ final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
     /**
      * Number of ticks by which the election timeout of a voter can end too early. One tick is lost if the voter's first tick comes directly
-     * after the leader's message. Another tick is lost if that first tick was late, because the second tick then follows at once.
+     * after the leader's message. Up to one more tick is lost if that first tick was late, because the second tick then follows sooner.
      */
     private static final int INEXACT_TICKS = 2;
     /** Maximum difference between the clock speeds of two machines, as a fraction. */

@@ -23,7 +23,7 @@ final class RaftDriver {
     }
 
     /**
-     * Handles a tick. A leader also runs the ticks that it missed, up to the number of ticks in one heartbeat interval. Without this, its
+     * Handles a tick. A leader also runs the ticks that it missed, but one call runs at most one heartbeat interval. Without this, its
      * heartbeats would be late when cycles are long, or after a pause.
      */
     void tick(final long nowNs, final long missedTicks) {

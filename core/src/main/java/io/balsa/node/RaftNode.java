@@ -460,7 +460,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         }
     }
 
-    /** Ignores errors after the node was closed, because closing cancels a slow snapshot, and this causes an exception. */
+    /** Ignores errors once the node is being closed, because closing cancels a slow snapshot, and this causes an exception. */
     private void onSnapshotError(final Throwable error) {
         if (!closed) {
             onError(error);
