@@ -120,8 +120,8 @@ final class KvWatchIndex {
     }
 
     /**
-     * Merges the segment that starts at this key with the previous segment, if both have the same groups. Otherwise, the segments of closed
-     * watches would fill the memory.
+     * Merges the segment that starts at this key with the previous segment, if both have the same groups. Without this merge, the segments
+     * of closed watches would fill the memory.
      */
     private void join(final byte[] key) {
         final Map.Entry<byte[], List<KvWatchGroup>> before = segments.lowerEntry(key);

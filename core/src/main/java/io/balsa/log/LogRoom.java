@@ -13,7 +13,7 @@ import io.balsa.disk.RoomToOverwrite;
  */
 final class LogRoom {
     /**
-     * Minimum number of bytes that a segment reserves for the first entry of each new leader. With this reserve, a cluster can elect a
+     * Minimum number of bytes that a segment reserves for the first entries of new leaders. With this reserve, a cluster can elect a
      * leader even if its disks are full. A segment of the default size reserves more than this minimum: enough for 32,768 elections.
      */
     private static final int LEAST_RESERVED_BYTES = 4096;

@@ -20,7 +20,7 @@ final class OpenSegments {
     private final List<SegmentFile> open = new ArrayList<>();
     private long clock;
 
-    /** Creates an empty set. {@code most} is the limit on the number of open files. */
+    /** Creates an empty set. {@code most} limits the number of open files; pinned files may exceed that limit. */
     OpenSegments(final int most) {
         this.most = most;
     }

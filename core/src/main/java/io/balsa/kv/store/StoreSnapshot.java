@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class StoreSnapshot implements StateSnapshot {
     /**
-     * Length of a piece: the number of bytes that are written at once. The header of each item of a {@code SnapshotSection} always fits
+     * Length of a piece: the number of bytes that are written at once. The head of each item of a {@code SnapshotSection} always fits
      * into one piece.
      */
     static final int PIECE_LENGTH = 64 * 1024;

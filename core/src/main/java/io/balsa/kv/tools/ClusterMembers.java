@@ -88,7 +88,8 @@ final class ClusterMembers {
     }
 
     /**
-     * Removes a node from the members. An unknown id is not an error, so the user can repeat the command.
+     * Removes a node from the members. An unknown id is not an error, so the user can repeat the command, or remove a learner that has no
+     * address.
      */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member now");

@@ -37,8 +37,8 @@ final class ClusterSurvey {
     }
 
     /**
-     * Time limit for the answer of a node whose folder is on this machine. The limit is short, because a local node that hangs must not
-     * delay the command for long.
+     * Time limit for each node's answer in the survey of a folder. The limit is short, because the folder's nodes are on this machine, and
+     * a node that hangs must not delay the command for long.
      */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
