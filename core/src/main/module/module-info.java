@@ -1,5 +1,6 @@
 /**
  * Balsa, a Raft library. Applications use the classes that the Javadoc describes. The module exports the packages of these classes.
+ * Other classes are internal, and may change in any release.
  *
  * <p>The JVM needs the flag {@code --add-opens java.base/jdk.internal.misc=org.agrona}.
  */

@@ -90,7 +90,7 @@ final class StageRecorder {
      *
      * @param firstIndex index of the first request
      * @param lastIndex index of the last request; below {@code firstIndex} if there are none
-     * @param receivedNs time at which the requests had arrived in the ingress ring
+     * @param receivedNs start time of the duty cycle that took the requests from the ingress ring
      */
     void begin(final long firstIndex, final long lastIndex, final long receivedNs) {
         if (lastIndex < firstIndex) {

@@ -21,7 +21,7 @@ public record StageSample(
     /** Value for a stage that was not reached. */
     public static final long NEVER = StageSampleDecoder.sentNsNullValue();
 
-    /** Returns the nanoseconds from the request's arrival in the ingress ring until the answer was written to the client's socket. */
+    /** Returns the nanoseconds from the stage {@code RECEIVED} until the answer was written to the client's socket. */
     public long totalNs() {
         return answeredNs - receivedNs;
     }

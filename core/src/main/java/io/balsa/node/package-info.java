@@ -137,9 +137,9 @@
  *                       `-> DURABLE      on the leader's own disk, in parallel
  * </pre>
  *
- * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The measured waiting time in the ingress
- * ring starts at the previous duty cycle, not at the arrival of the request. So the measured time is too short if the core accepted no
- * requests for several cycles.
+ * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The time of {@code RECEIVED} is the start
+ * of the cycle that takes the request from the ingress ring. So the measured time is too short if the request had to wait in the ring for
+ * several cycles.
  *
  * <p>Recording these times costs very little. Most of the cost is reading the clock, which happens once per stage for a whole batch.
  *

@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
  * The first record of a snapshot file. It describes the snapshot and the part of the log that the snapshot replaces.
  *
  * @param writer node that created the snapshot; other nodes can have copies
- * @param sequence position among the snapshots that the writer has created; its first snapshot has number 1
+ * @param sequence one more than the number of the writer's previous snapshot, which may be a received one; 1 if it had none
  * @param index index of the last log entry that the snapshot includes; at least 1
  * @param term term of that entry; at least 1
  * @param membership membership at that entry

@@ -12,8 +12,8 @@ import java.io.IOException;
  */
 public interface StateSnapshot extends AutoCloseable {
     /**
-     * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node can stop the snapshot only between two
-     * calls.
+     * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node can stop the snapshot only
+     * between two calls. Also, the node pauses between calls, so that the snapshot does not delay other work on the same disk.
      *
      * @return whether more bytes follow
      * @throws IOException if the sink throws it; the snapshot is then closed

@@ -8,8 +8,8 @@ package io.balsa.statemachine;
  * follows the clock of the leader's machine. The machine's clock can be behind the clock of the cluster, for example after a change of leader.
  * The clock of the cluster then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
- * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired
- * timer, or the start or end of a session. A query may only call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
+ * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired timer, or the start or
+ * end of a session. During a query, it may also call {@link #timeMs}, {@link #count} and {@link #expiryMs}, but no other method.
  */
 public interface Timers {
     /** Value of {@link #expiryMs} if there is no such timer. */

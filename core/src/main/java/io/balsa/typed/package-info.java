@@ -21,7 +21,7 @@
  * </pre>
  *
  * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until that
- * version is active, all nodes reject the command. Old and new builds reject it with the same text. The nodes do not decode a rejected
+ * version is active, all nodes reject the command. Old and new builds reject it with the same text. The nodes do not decode such a
  * command, because with some codecs an old build would silently skip new fields. Queries and results have no version; they consist only of
  * the codec's bytes.
  */

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApiServer implements AutoCloseable {
     /**
-     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The request is later converted to a command, and the
-     * node checks the length of that command.
+     * A gRPC message or an HTTP body may exceed the limit for requests by this many bytes, as in etcd. The request is later converted to a
+     * command, and the node checks the length of that command.
      */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 

@@ -170,9 +170,9 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Executes only the run with the given seed; see {@link UnderFaults}.
+     * Executes only the run with the given seed, with all its faults; see {@link UnderFaults}.
      *
-     * @throws AssertionError if the run fails
+     * @throws AssertionError if the run fails, with the same report as {@code check()}
      */
     public void check(final long seed) {
         final ServiceRun run = ServiceRun.of(seed, isUpgrade());

@@ -107,7 +107,7 @@ final class SnapshotKeeper {
     private boolean isSupported = true;
     /** Number of ticks for which there has been a gap between the newest snapshot and the start of the log. */
     private int ticksWithout;
-    /** Number of ticks for which the log has had no space to grow. */
+    /** Number of ticks for which {@code isFull()} has been true. */
     private int fullTicks;
     /** Remaining ticks in which the log deletes files to make room for a snapshot; 0 if it is not doing so. */
     private int clearTicks;

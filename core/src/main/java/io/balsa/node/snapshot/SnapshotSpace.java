@@ -81,7 +81,7 @@ final class SnapshotSpace implements Agent {
         look(clock.nanoTime());
     }
 
-    /** Returns how many bytes the log may grow between the last snapshot and the next one. */
+    /** Returns by how many bytes the log may grow after the last snapshot. The next snapshot is then due. */
     long logBytes() {
         return logBytes;
     }
