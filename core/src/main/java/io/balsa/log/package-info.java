@@ -101,6 +101,8 @@
  *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
  *       This happens only if the entry in the payload has the next index and term, and lies exactly at the place of a torn write. This can
  *       only affect applications whose commands contain entries of a Balsa log.
+ *   <li>Recovery ignores damage in the unused bytes of a header page. If a cut later turns the file into the spare, the next start reports
+ *       the damage. The repair then loses no entry.
  *   <li>If a disk confirms a sync but loses the data, recovery notices the loss only if the disk has kept the update of the
  *       manifest.
  * </ul>

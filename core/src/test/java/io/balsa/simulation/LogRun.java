@@ -45,6 +45,7 @@ final class LogRun {
     private final SimRandom random;
     private LogModel model = new LogModel();
     private SimDisk disk = new SimDisk();
+    private FlippedBytes flipped = new FlippedBytes();
     /** The last durable entry according to the manifest, at the time of the last damage. */
     private long markedIndex;
 
@@ -116,6 +117,10 @@ final class LogRun {
         }
         final Survival survival = Survival.values()[random.below(Survival.values().length)];
         disk = disk.afterPowerCut(survival, new Random(random.nextLong()));
+        if (damaged == null) {
+            isPageWorn = false;
+            damaged = flipped.uncovered(disk, ROOT);
+        }
         if (hasCut && damaged == null) {
             checkRoomForElections(config);
         }
@@ -146,6 +151,7 @@ final class LogRun {
     private void replace() {
         disk = new SimDisk();
         model = new LogModel();
+        flipped = new FlippedBytes();
         isMade = false;
         isMarkerLost = false;
     }
@@ -232,7 +238,7 @@ final class LogRun {
         } else if (isPage) {
             disk.wearOut(file, position);
         } else {
-            disk.damage(file, position, new byte[] {(byte) (content[position] ^ (1 << random.below(8)))});
+            flipped.flip(disk, file, position, random.below(8));
         }
         return injury;
     }
