@@ -6,8 +6,11 @@ import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plants one bug after another, and runs simulations until each is found. A checker that never finds anything proves nothing. The run that
- * found a bug the last time comes first.
+ * found a bug the last time comes first. A run counts only if it violates nothing without the bug.
  */
 final class MutantHunt {
     /** Maximum number of runs in the search for a bug. */
@@ -32,6 +35,8 @@ final class MutantHunt {
     private final int nodes;
     private final boolean afresh;
     private final Watchdog watchdog;
+    /** The replay commands of the runs that are clean without a bug. One run often finds many bugs. */
+    private final Set<String> cleanRuns = new HashSet<>();
 
     /**
      * Prepares a search for planted bugs.
@@ -61,6 +66,16 @@ final class MutantHunt {
 
     /** Searches for one bug or for all of them; returns whether each was found. */
     boolean run(final @Nullable String only) throws IOException, ReflectiveOperationException {
+        return run(only, spec -> spec.run(RunTrace.NONE));
+    }
+
+    /**
+     * Like {@link #run(String)}.
+     *
+     * @param original executes a run without a planted bug
+     */
+    boolean run(final @Nullable String only, final Function<RunSpec, RunResult> original)
+            throws IOException, ReflectiveOperationException {
         final SortedMap<String, FoundBug> known = FoundBug.read(table);
         boolean all = true;
         out.println(FoundBug.title());
@@ -68,14 +83,38 @@ final class MutantHunt {
             final FoundBug before = known.get(bug);
             final FoundBug found =
                     hunt(new Mutant(directoryOf(core).resolve(bug + ".patch"), core.resolve("src/main/java")), before);
-            out.println(found == null ? bug + ": NOT FOUND in runs=" + mostRuns : found.row(bug));
-            all &= found != null;
-            if (found != null && !found.equals(before)) {
-                known.put(bug, found);
-                FoundBug.write(table, known);
+            if (found == null) {
+                out.println(bug + ": NOT FOUND in runs=" + mostRuns);
+                all = false;
+            } else if (!isCleanWithout(bug, found, original)) {
+                all = false;
+            } else {
+                out.println(found.row(bug));
+                if (!found.equals(before)) {
+                    known.put(bug, found);
+                    FoundBug.write(table, known);
+                }
             }
         }
         return all;
+    }
+
+    /** Repeats the run that found a bug without that bug. Prints the violation if there still is one. */
+    private boolean isCleanWithout(
+            final String bug, final FoundBug found, final Function<RunSpec, RunResult> original) {
+        final RunSpec spec = RunSpec.of(found.seed(), FaultPlan.of(found.plan()), found.nodes());
+        if (cleanRuns.contains(spec.replay())) {
+            return true;
+        }
+        watchdog.begin(spec::replay, Watchdog.RUN_LOOKS);
+        final SimViolation violation = original.apply(spec).violation();
+        watchdog.end();
+        if (violation != null) {
+            out.println(bug + ": VIOLATED without the bug, too: " + violation.property() + "; see " + spec.replay());
+            return false;
+        }
+        cleanRuns.add(spec.replay());
+        return true;
     }
 
     /** Returns the names of all bugs. */

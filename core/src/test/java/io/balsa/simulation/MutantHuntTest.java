@@ -83,18 +83,34 @@ class MutantHuntTest {
                 Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(CORE)).get(QUICKLY_FOUND));
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        final boolean found = new MutantHunt(
-                        CORE,
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        FaultPlan.all(),
-                        0,
-                        0,
-                        false,
-                        new Watchdog())
-                .run(QUICKLY_FOUND);
+        final boolean found = newHunt(out).run(QUICKLY_FOUND);
 
         assertThat(found).isTrue();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(known.row(QUICKLY_FOUND));
+    }
+
+    @Thorough
+    @Test
+    void shouldFailWhenTheRunHasAViolationWithoutTheBug() throws Exception {
+        final FoundBug known =
+                Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(CORE)).get(QUICKLY_FOUND));
+        final RunResult violated =
+                new RunResult(new SimViolation("liveness", "no leader"), 0, 0, 0, 0, 0, 0, new Effects());
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        final boolean found = newHunt(out).run(QUICKLY_FOUND, spec -> violated);
+
+        assertThat(found).isFalse();
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains(QUICKLY_FOUND + ": VIOLATED without the bug, too: liveness")
+                .contains("--seed " + known.seed() + " --plan " + known.plan() + " --nodes " + known.nodes())
+                .doesNotContain(known.row(QUICKLY_FOUND));
+    }
+
+    /** Returns a hunt that tries only the known runs. */
+    private static MutantHunt newHunt(final ByteArrayOutputStream out) {
+        return new MutantHunt(
+                CORE, new PrintStream(out, true, StandardCharsets.UTF_8), FaultPlan.all(), 0, 0, false, new Watchdog());
     }
 
     @Test
