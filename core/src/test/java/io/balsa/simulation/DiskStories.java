@@ -4,6 +4,7 @@ import static io.balsa.simulation.StoryCluster.MANY;
 import static io.balsa.simulation.StoryCluster.MOMENT_MS;
 import static io.balsa.simulation.StoryNode.TIMEOUT_MS;
 
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Stories in which disks are copied, exchanged or returned, or fail at one operation. After each one, the cluster must agree again. */
@@ -318,6 +320,35 @@ final class DiskStories {
         start(cluster, disks);
 
         agree(cluster, 2, ALL);
+    }
+
+    /**
+     * Node 5 starts with a copy that was made while it ran. The log in that copy has uncommitted entries. The file {@code membership} was
+     * copied later, and names a committed entry that has replaced one of them.
+     */
+    static void filesAreCopiedAtDifferentTimes(final StoryCluster cluster) {
+        final StoryNode copied = cluster.node(5);
+        begin(cluster, 1);
+        cluster.connectOnly(1, 5);
+        cluster.append(1, cluster.random().between(5, 20));
+        final long index = cluster.node(1).raft().lastIndex();
+        cluster.await("node 5 has the entries", () -> copied.raft().persistedIndex() == index);
+        cluster.node(1).stop();
+        final SimDisk copy = afterPowerCut(cluster, 5, Survival.ALL);
+        cluster.elect(2, 3, 4, 5);
+        cluster.commit(2, 0, 3, 4, 5);
+        final CompletableFuture<?> unused = cluster.node(2)
+                .running()
+                .node()
+                .changeMembership(MembershipChange.builder().remove(1).build());
+        cluster.await("node 1 is removed", () -> !copied.raft().membership().isVoter(1));
+        copied.disk().files().stream()
+                .filter(FileKind.MEMBERSHIP::includes)
+                .forEach(file -> copy.replace(file, copied.disk().contentOf(file)));
+
+        copied.restartWith(copy);
+
+        acknowledge(cluster, 2, 1, 3, 4, 5);
     }
 
     /** Starts all nodes, and lets them commit some entries. Afterwards each node is connected with all others. */

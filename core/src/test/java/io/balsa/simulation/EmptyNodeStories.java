@@ -190,6 +190,79 @@ final class EmptyNodeStories {
         cluster.commit(leaderId, 1, 1, 2, 3);
     }
 
+    /**
+     * The leader of node 1 is confirmed. Node 2 then starts with its old disk again, and repeats its report. Node 1 still hears it, because
+     * it has no entry of the new log yet.
+     */
+    static void lossOfAnotherLogIsReportedTwice(final StoryCluster cluster) {
+        final SimDisk oldDisk = reportLossOfAnotherLog(cluster);
+        cluster.network().hold(1, 3, true);
+        emptyTheReporter(cluster);
+
+        cluster.node(2).restartWith(oldDisk);
+        cluster.pass(MOMENT_MS);
+        cluster.network().hold(1, 3, false);
+        cluster.commit(3, 1, 1, 4, 5);
+
+        electWithFirstNode(cluster, 4, 5);
+    }
+
+    /** Node 1 restarts with the loss that node 2 reported. The stored index may keep it from voting only until the term ends. */
+    static void lossOfAnotherLogIsStored(final StoryCluster cluster) {
+        reportLossOfAnotherLog(cluster);
+        cluster.node(1).stop();
+        cluster.start(1);
+        emptyTheReporter(cluster);
+        cluster.commit(3, 1, 1);
+
+        cluster.elect(4, 1, 2, 3, 5);
+        cluster.commit(4, 1, 1, 2, 3, 5);
+
+        electWithFirstNode(cluster, 5, 3);
+    }
+
+    /**
+     * Node 3 leads a new start of the cluster, whose log stays short. Node 2 still has the long old log, and tells the emptied node 1 how
+     * much of it that node once had. Returns the disk of node 2.
+     */
+    private static SimDisk reportLossOfAnotherLog(final StoryCluster cluster) {
+        cluster.start(1, 2, 3);
+        cluster.elect(2, 1, 3);
+        cluster.commit(2, cluster.random().between(40, 60), 1, 3);
+        cluster.pass(2 * StoryNode.TIMEOUT_MS);
+        IntStream.of(1, 3).forEach(id -> empty(cluster, id));
+        final SimDisk oldDisk = cluster.node(2).stop();
+        cluster.start(3, 4, 5);
+        // The first leader of a log would send node 1 its entries without waiting for an answer.
+        cluster.elect(4, 3, 5);
+        cluster.commit(4, 1, 3, 5);
+        cluster.elect(3, 1, 2, 4, 5);
+        cluster.commit(3, cluster.random().between(1, 20), 4, 5);
+
+        // With a short timeout, node 1 would soon replace its request for the confirmation of its leader.
+        cluster.node(1).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        cluster.network().hold(2, 1, false);
+        cluster.start(1, 2);
+        cluster.await("node 1 knows of a loss", () -> !cluster.node(1).raft().mayVote());
+        cluster.await("node 1 follows node 3", () -> cluster.node(1).raft().leaderId() == 3);
+        cluster.pass(MOMENT_MS);
+        return oldDisk;
+    }
+
+    /** All other voters must confirm the leader of node 1. Node 2 can do so only with an empty disk. */
+    private static void emptyTheReporter(final StoryCluster cluster) {
+        cluster.node(2).restartWith(new SimDisk());
+        cluster.commit(3, 1, 2, 4, 5);
+        cluster.pass(MOMENT_MS);
+    }
+
+    /** Lets a node win an election that needs the vote of node 1. */
+    private static void electWithFirstNode(final StoryCluster cluster, final int nodeId, final int voterId) {
+        cluster.pass(MOMENT_MS);
+        cluster.elect(nodeId, 1, voterId);
+        cluster.commit(nodeId, 1, 1, voterId);
+    }
+
     private static void empty(final StoryCluster cluster, final int nodeId) {
         cluster.node(nodeId).stop();
         cluster.node(nodeId).use(new SimDisk(), nodeId);

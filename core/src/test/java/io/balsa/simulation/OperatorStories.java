@@ -6,11 +6,14 @@ import static io.balsa.simulation.StoryCluster.MOMENT_MS;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.FrameChecksum;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.log.CutTail;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftNode;
 import io.balsa.snapshot.SnapshotCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,11 +22,12 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** {@link Stories} in which an operator edits settings, takes a backup, or looks after a log. */
+/** {@link Stories} in which an operator edits settings, takes a backup, reads the status, or looks after a log. */
 final class OperatorStories {
     private static final String NAMES_THE_MISTAKE = "a refusal says what to do";
     private static final String PAYLOAD_IS_NO_ENTRY = "a payload is never taken for an entry";
@@ -149,6 +153,30 @@ final class OperatorStories {
         cluster.commit(1, 1, 2, 3, 4, 5);
         cluster.pass(2 * StoryNode.TIMEOUT_MS);
         cluster.elect(2, 3, 4);
+    }
+
+    /** An operator reads the status of the leader as soon as a request is answered. The status must already show the change. */
+    static void statusIsReadAfterAnAnswer(final StoryCluster cluster) {
+        begin(cluster, 1);
+        final RaftNode leader = cluster.node(1).running().node();
+        final CompletableFuture<?> removal =
+                leader.changeMembership(MembershipChange.builder().remove(5).build());
+        cluster.await("node 5 is removed", removal::isDone);
+
+        final CompletableFuture<Membership> members = leader.changeMembership(
+                        MembershipChange.builder().addLearner(5).build())
+                .thenApply(done -> leader.status().membership());
+        cluster.await("node 5 is added", members::isDone);
+        SimViolation.require(
+                members.join().isLearner(5), OperatorRequests.PROPERTY, "the status lacks node 5: %s", members.join());
+
+        cluster.network().hold(2, 3, false);
+        cluster.network().hold(3, 2, false);
+        final CompletableFuture<Integer> leaderId =
+                leader.transferLeadership(2).thenApply(done -> leader.status().leaderId());
+        cluster.await("node 2 takes over", leaderId::isDone);
+        SimViolation.require(
+                leaderId.join() == 2, OperatorRequests.PROPERTY, "the status shows leaderId=%d", leaderId.join());
     }
 
     /** Changes the type of an entry in the first segment. */

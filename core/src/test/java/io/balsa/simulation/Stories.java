@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
@@ -203,6 +204,70 @@ final class Stories {
         source.resume();
         cluster.elect(3, 1, 2, 4, 5);
         cluster.commit(3, 1, 1, 2, 4, 5);
+    }
+
+    /**
+     * Figure 8 of the paper: node 1 commits its entries of an earlier term, and node 2 still leads a term in between. Node 5 has these
+     * entries, and learns of their commit only from a snapshot. Node 2 then sends it another entry for the same index.
+     */
+    static void snapshotConflictsWithAReplacedLeader(final StoryCluster cluster) {
+        final StoryNode replaced = cluster.node(2);
+        final StoryNode source = cluster.node(3);
+        final StoryNode late = cluster.node(5);
+        replaced.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        // The snapshot must end before the entry of the later term.
+        source.set(NodeSetting.APPLY_BATCH, 1);
+        // The answer to a vote request would tell node 5 the later term.
+        late.set(NodeSetting.ELECTION_TICKS, 10 * StoryNode.PATIENT_TICKS);
+        late.set(NodeSetting.SNAPSHOT_ENTRIES, 4 * MANY);
+        IntStream.of(1, 5).forEach(id -> cluster.node(id).set(NodeSetting.LOG_TAIL_ENTRIES, 4 * MANY));
+        cluster.start(1, 2, 3, 4);
+        cluster.elect(3, 1, 2, 4, 5);
+        cluster.commit(3, 3 * StoryNode.SNAPSHOT_ENTRIES / 2, 1, 2, 4);
+        late.pause(Part.SNAPSHOTS);
+        late.start();
+        cluster.await("node 5 awaits a snapshot", () -> late.raft().pendingSnapshotIndex() > 0);
+        cluster.connectOnly(1, 2, 3, 4);
+        cluster.await("node 3 steps down", () -> !source.isLeader());
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, 1, 2, 3, 4, 5);
+        cluster.connectOnly(1, 5);
+        cluster.append(1, StoryNode.SNAPSHOT_ENTRIES);
+        final long index = cluster.node(1).raft().lastIndex();
+        cluster.await("node 5 has the entries", () -> late.raft().persistedIndex() == index);
+        cluster.node(1).stop();
+
+        cluster.connectOnly(2, 3, 4);
+        cluster.await("node 2 has its votes", () -> IntStream.of(3, 4)
+                .allMatch(id -> cluster.node(id).raft().votedFor() == 2));
+        IntStream.of(3, 4).forEach(id -> cluster.network().hold(2, id, true));
+        cluster.await("node 2 leads", replaced::isLeader);
+        replaced.pause(Part.DUTY_CYCLE);
+        cluster.start(1);
+        cluster.elect(1, 3, 4);
+        cluster.commit(1, 1, 3, 4);
+        cluster.await(
+                "node 3 has a snapshot of the entries",
+                () -> source.snapshotIndex() > replaced.raft().lastIndex());
+
+        cluster.connectOnly(5, 3);
+        late.resume();
+        // An installation would remove the entries of the snapshot from the log. A start keeps them.
+        cluster.await(
+                "node 5 stores the snapshot", () -> late.disk().files().stream().anyMatch(FileKind.SNAPSHOT::includes));
+        late.stop();
+        cluster.connectOnly(5, 2);
+        late.start();
+        SimViolation.require(
+                late.raft().commitIndex() > replaced.raft().lastIndex(),
+                StoryCluster.PROPERTY,
+                "node 5 does not know of the commit");
+        replaced.resume();
+        cluster.await("node 5 follows node 2", () -> late.raft().leaderId() == 2);
+        cluster.await("node 2 steps down", () -> !replaced.isLeader());
+
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, 1, 2, 3, 4, 5);
     }
 
     /** One of two voters comes back with an empty disk. Each majority needs it, so the leader alone must vouch for the log. */

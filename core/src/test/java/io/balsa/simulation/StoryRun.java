@@ -57,7 +57,15 @@ final class StoryRun {
             new Story("entry in a torn entry", OperatorStories::tornEntryContainsAnother),
             new Story("entry in a damaged entry", OperatorStories::damagedEntryContainsAnother),
             new Story("stalled handshakes", Stories::handshakesStall),
-            new Story("emptied founder", EmptyNodeStories::founderIsEmptied));
+            new Story("emptied founder", EmptyNodeStories::founderIsEmptied),
+            new Story("commit beyond a replaced leader", Stories::snapshotConflictsWithAReplacedLeader),
+            new Story("loss of another log", EmptyNodeStories::lossOfAnotherLogIsReportedTwice),
+            new Story("stored loss of another log", EmptyNodeStories::lossOfAnotherLogIsStored),
+            new Story("copy of a running node", DiskStories::filesAreCopiedAtDifferentTimes),
+            new Story("cut without new names", FullDiskStories::cutGetsNoNewName),
+            new Story("full leader elected again", FullDiskStories::fullLeaderIsElectedAgain),
+            new Story("only the full leader can win", FullDiskStories::onlyTheFullLeaderCanWin),
+            new Story("status after an answer", OperatorStories::statusIsReadAfterAnAnswer));
 
     private final long seed;
     private long simulatedNs;

@@ -83,6 +83,7 @@
  *       mistakes of their callers. In {@link io.balsa.simulation.MessageStories}, one message of a member is wrong or late. In
  *       {@link io.balsa.simulation.PortStories}, a node is short of file descriptors, time or memory.
  *       In {@link io.balsa.simulation.DiskStories}, a majority exchanges its disks or gets old copies.
+ *       In {@link io.balsa.simulation.FullDiskStories}, a node with a full disk cuts its log or wins elections.
  *       In {@link io.balsa.simulation.OperatorStories}, an operator mistypes settings, repeats a backup, or repairs a log.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
