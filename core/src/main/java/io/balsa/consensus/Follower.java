@@ -70,6 +70,7 @@ final class Follower {
         rejectedPrevIndex = NONE;
         seenReadRound = 0;
         heartbeatReplyOwed = false;
+        lostEntries.resetWait();
     }
 
     /** Repeats requests that the leader may not have received. */
@@ -77,7 +78,7 @@ final class Follower {
         if (clock.now() >= dueAtTick()) {
             askedAtTick = clock.now();
             reads.askAgain();
-            lostEntries.askAgain();
+            lostEntries.onTimeout();
             snapshotRequestOwed = wantedSnapshotIndex != NONE && state.pendingSnapshotIndex() == 0;
         }
     }

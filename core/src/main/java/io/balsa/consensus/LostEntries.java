@@ -44,6 +44,9 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class LostEntries {
+    /** Longest wait for the answer to the request of step 1, in election timeouts. A power of two. */
+    private static final short LONGEST_WAIT = 64;
+
     private final RaftState state;
     private final ReadIndexQueue reads;
 
@@ -58,6 +61,8 @@ final class LostEntries {
     private long requestId;
 
     private boolean isRequestOwed;
+    /** Number of election timeouts for which step 1 has waited on the current connection to the leader. */
+    private short waitedTimeouts;
     /** Index of the last lost entry, until the loss is reported to the caller; otherwise 0. */
     private long unreportedIndex;
     /** Highest index of a loss that was passed to {@link #onRecalled}. */
@@ -134,6 +139,22 @@ final class LostEntries {
         if (storedIndex != RecoveredState.NEVER) {
             storedIndex = 0;
         }
+    }
+
+    /**
+     * Handles the end of an election timeout, and repeats the request of step 1 at growing intervals. Only the answer to the last request
+     * counts. So with a fixed interval, step 1 would never end while a voter needs longer than that interval to confirm the leader.
+     */
+    void onTimeout() {
+        if (requestId != 0 && !isLeaderConfirmed && Integer.bitCount(++waitedTimeouts) == 1) {
+            waitedTimeouts = (short) Math.min(waitedTimeouts, LONGEST_WAIT);
+            askAgain();
+        }
+    }
+
+    /** Returns to the shortest interval between requests, because the leader has changed or the connection to it broke. */
+    void resetWait() {
+        waitedTimeouts = 0;
     }
 
     /** Repeats the request of step 1, because the leader has changed or may not have received the request. */
