@@ -27,6 +27,12 @@ final class PeerReads {
      */
     void onRequest(final int peerId, final long readId, final boolean unanimous) {
         final Slot slot = slotOf(peerId);
+        if (!unanimous && slot.begunReadId != 0 && slot.isUnanimous) {
+            // The follower is no longer silent, for example after a restart with its intact directory. Discard its old
+            // request, which would block its reads while any voter is down.
+            slot.begunReadId = 0;
+            begunCount--;
+        }
         if (slot.begunReadId == readId) {
             return;
         }

@@ -330,6 +330,37 @@ class FollowerReadTest {
         assertThat(leader.drain("read")).containsExactly("read-reply to=2 term=1 read=5 index=1");
     }
 
+    /** Node 2 first runs with an empty directory, and then restarts with its intact directory. Node 3 is down. */
+    @Test
+    void shouldConfirmAnOrdinaryReadWhenAnEarlierRequestWaitsForAllVoters() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3);
+        leader.raft().onReadRequest(2, 1, 5, true);
+        leader.drain();
+
+        leader.raft().onReadRequest(2, 1, 70, false);
+        leader.drain();
+        leader.raft().onHeartbeatReply(2, 1, 2);
+
+        assertThat(leader.drain("read")).containsExactly("read-reply to=2 term=1 read=70 index=1");
+    }
+
+    /** Node 2 has its intact directory again. It may now win an election with a vote that node 5 has forgotten. */
+    @Test
+    void shouldWaitForAFollowerAgainAfterItsOrdinaryRead() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(5);
+        leader.raft().onReadRequest(2, 1, 5, true);
+        leader.raft().onReadRequest(5, 1, 900, true);
+        leader.drain();
+
+        leader.raft().onReadRequest(2, 1, 70, false);
+        leader.raft().onHeartbeatReply(3, 1, 1);
+        leader.raft().onHeartbeatReply(4, 1, 1);
+        assertThat(leader.drain("read")).isEmpty();
+
+        leader.raft().onHeartbeatReply(2, 1, 1);
+        assertThat(leader.drain("read")).containsExactly("read-reply to=5 term=1 read=900 index=1");
+    }
+
     @Test
     void shouldAnswerOnlyAfterTheFirstCommitOfTheTerm() {
         final ScriptedRaft leader = ScriptedRaft.ofNew(3).leader();
