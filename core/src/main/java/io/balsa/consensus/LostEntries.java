@@ -45,7 +45,7 @@ package io.balsa.consensus;
  */
 final class LostEntries {
     /** Longest wait for the answer to the request of step 1, in election timeouts. A power of two. */
-    private static final short LONGEST_WAIT = 64;
+    private static final short LONGEST_WAIT = 32;
 
     private final RaftState state;
     private final ReadIndexQueue reads;

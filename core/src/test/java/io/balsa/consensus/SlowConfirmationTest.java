@@ -47,7 +47,7 @@ class SlowConfirmationTest {
     void shouldKeepAskingWhenNoAnswerArrives() {
         countRequests(1000 * ELECTION_TICKS);
 
-        assertThat(countRequests(64 * ELECTION_TICKS)).isPositive();
+        assertThat(countRequests(32 * ELECTION_TICKS)).isPositive();
     }
 
     private int countRequests(final int ticks) {
