@@ -65,8 +65,6 @@ final class LostEntries {
     private short waitedTimeouts;
     /** Index of the last lost entry, until the loss is reported to the caller; otherwise 0. */
     private long unreportedIndex;
-    /** Highest index of a loss that was passed to {@link #onRecalled}. */
-    private long recalledIndex;
     /** Highest commit index that another member has reported since this node started. */
     private long committedElsewhereIndex;
 
@@ -108,15 +106,12 @@ final class LostEntries {
     }
 
     /**
-     * Like {@link #onReported}, for a report that members repeat. The index may belong to another start of the cluster, and the
-     * confirmation of the leader has then lowered it. A repeated report must not raise it again.
+     * Like {@link #onReported}, for a report of committed entries that any member may send. Such a report is ignored after step 1, because
+     * the confirmed commit index covers all committed entries that this node has lost. A higher index belongs to another start of the
+     * cluster, and an idle log would never reach it.
      */
     boolean onRecalled(final long index) {
-        if (index <= state.lastIndex() || index <= recalledIndex) {
-            return false;
-        }
-        recalledIndex = index;
-        return onReported(index);
+        return !isLeaderConfirmed && onReported(index);
     }
 
     void onCommittedElsewhere(final long index) {

@@ -77,6 +77,21 @@ class LostBeyondTheLeaderTest {
         assertThat(node.raft().status().mayVote()).isTrue();
     }
 
+    /** A second member from another start of the cluster connects after the confirmation of the leader. */
+    @Test
+    void shouldVoteWhenAHigherReportArrivesAfterTheConfirmation() {
+        final ScriptedRaft node = node(0);
+        node.raft().onRecalled(60);
+        follow(node, 3, 4);
+
+        node.raft().onRecalled(70);
+        assertThat(node.raft().status().mayVote()).isFalse();
+        node.raft().onAppendRequest(2, 3, 3, 3, 3, 1, 4, 0);
+        node.settle();
+
+        assertThat(node.raft().status().mayVote()).isTrue();
+    }
+
     @Test
     void shouldNeverVoteWhenItForgotItsVotes() {
         final ScriptedRaft node = node(RecoveredState.NEVER);
