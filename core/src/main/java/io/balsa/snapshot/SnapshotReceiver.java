@@ -73,18 +73,6 @@ public final class SnapshotReceiver implements AutoCloseable {
         RESTARTED
     }
 
-    /** Not enough memory for a part. The file and the disk are not affected. */
-    private static final class MemoryShortage extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        private MemoryShortage(final int length, final OutOfMemoryError cause) {
-            super(
-                    "too little direct memory to receive a snapshot: bytes=" + length
-                            + "; start Java with a higher -XX:MaxDirectMemorySize",
-                    cause);
-        }
-    }
-
     private static final Pattern PARTIAL_NAME =
             Pattern.compile("0(\\d{19})-0(\\d{19})-(\\p{XDigit}{16})-(\\d{1,18})\\" + SnapshotStore.PARTIAL);
 
@@ -422,22 +410,12 @@ public final class SnapshotReceiver implements AutoCloseable {
         head = found;
         shape = new SnapshotShape(snapshot.length(), found.chunkLength());
         if (bytes.capacity() != found.chunkLength()) {
-            bytes = allocate(found.chunkLength());
+            bytes = MemoryShortage.allocateTo("receive", found.chunkLength());
             chunk = new UnsafeBuffer(bytes);
         }
         chain.restart();
         chain.add(SnapshotHead.checksum(record));
         return true;
-    }
-
-    private static ByteBuffer allocate(final int length) throws IOException {
-        try {
-            return ByteBuffer.allocateDirect(length);
-        } catch (final OutOfMemoryError e) {
-            // The node can continue, because the heap is not full. Only direct memory is used up, perhaps by the state
-            // machine.
-            throw new MemoryShortage(length, e);
-        }
     }
 
     /** Accepts the chunk in the buffer if it is the expected one. */

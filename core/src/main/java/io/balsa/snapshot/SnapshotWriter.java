@@ -4,7 +4,6 @@ import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.StoredRecord;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
-import io.balsa.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
 
     static SnapshotWriter create(final Disk disk, final Path path, final SnapshotHead head, final SnapshotStore store)
             throws IOException {
-        final ByteBuffer bytes = allocate(head.chunkLength());
+        final ByteBuffer bytes = MemoryShortage.allocateTo("write", head.chunkLength());
         final SnapshotWriter writer = new SnapshotWriter(disk, path, disk.create(path), head, store, bytes);
         boolean done = false;
         try {
@@ -79,18 +78,6 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
             if (!done) {
                 writer.close();
             }
-        }
-    }
-
-    private static ByteBuffer allocate(final int length) {
-        try {
-            return ByteBuffer.allocateDirect(length);
-        } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, not the heap. So report a normal failure of the snapshot.
-            throw new StorageException(
-                    "too little direct memory to write a snapshot: bytes=" + length
-                            + "; start Java with a higher -XX:MaxDirectMemorySize",
-                    e);
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
-import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
@@ -41,7 +40,7 @@ class ExhaustedMemoryTest {
     /** An error would stop the node, and again after each restart. */
     @Test
     void shouldNotWriteASnapshotWhenThereIsNoMemory() {
-        assertThat(said).contains("too little direct memory to write a snapshot");
+        assertThat(said).contains("own: too little direct memory to write a snapshot");
     }
 
     @Test
@@ -52,6 +51,12 @@ class ExhaustedMemoryTest {
     @Test
     void shouldStopReceivingASnapshotWhenThereIsNoMemory() {
         assertThat(said).contains("too little direct memory to receive a snapshot");
+    }
+
+    /** A witness writes a snapshot of its own when it has received the head. An unchecked exception would stop the witness. */
+    @Test
+    void shouldFailOnlyTheTransferToAWitnessWhenThereIsNoMemory() {
+        assertThat(said).contains("witness: too little direct memory to write a snapshot");
     }
 
     @BeforeAll
@@ -67,28 +72,20 @@ class ExhaustedMemoryTest {
     public static void main(final String[] arguments) throws IOException {
         // A node does this at its start.
         assertThat(StateMemory.limitBytes()).isEqualTo(2 << 20);
-        final SnapshotStore store = SnapshotStore.open(
-                new SimDisk(),
-                Path.of("/data"),
-                new StorageIdentity(1, 1, 1),
-                SnapshotConfig.defaults(),
-                SnapshotStore.NO_LOG);
+        final SnapshotStore store = storeOf(1);
         final SnapshotFile snapshot;
         try (SnapshotWriter writer = store.newWriter(store.nextHead(1, 1, Membership.ofVoters(1)))) {
             snapshot = writer.publish();
         }
-        final SnapshotReceiver receiver = SnapshotStore.open(
-                        new SimDisk(),
-                        Path.of("/other"),
-                        new StorageIdentity(1, 2, 2),
-                        SnapshotConfig.defaults(),
-                        SnapshotStore.NO_LOG)
-                .newReceiver();
+        final SnapshotReceiver receiver = storeOf(2).newReceiver();
         receiver.begin(snapshot.id());
         final UnsafeBuffer head = new UnsafeBuffer(new byte[512]);
         try (SnapshotReader reader = store.newReader(snapshot)) {
             head.putBytes(0, reader.part(0), 0, head.capacity());
         }
+        final SnapshotReceiver witness = storeOf(3).newReceiver();
+        witness.begin(snapshot.id());
+        witness.onPart(snapshot.id(), 0, head, 0, head.capacity());
         final SnapshotSender sender = new SnapshotSender(store, 1_000_000);
         final List<ByteBuffer> taken = new ArrayList<>();
         while (taken.isEmpty() || taken.get(taken.size() - 1).isDirect()) {
@@ -107,9 +104,23 @@ class ExhaustedMemoryTest {
         try {
             System.out.println("sent=" + sender.onRequest(2, snapshot.id(), 0, 1));
             store.newWriter(store.nextHead(2, 1, Membership.ofVoters(1))).close();
-        } catch (final StorageException e) {
-            System.out.println(e.getMessage());
+        } catch (final IOException e) {
+            System.out.println("own: " + e.getMessage());
         }
+        try {
+            witness.publishHead();
+        } catch (final IOException e) {
+            System.out.println("witness: " + e.getMessage());
+        }
+    }
+
+    private static SnapshotStore storeOf(final int nodeId) {
+        return SnapshotStore.open(
+                new SimDisk(),
+                Path.of("/data"),
+                new StorageIdentity(1, nodeId, nodeId),
+                SnapshotConfig.defaults(),
+                SnapshotStore.NO_LOG);
     }
 
     private static long collections() {
