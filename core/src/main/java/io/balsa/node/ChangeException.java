@@ -110,7 +110,7 @@ public final class ChangeException extends RuntimeException {
     static ChangeException unknown(final String what, final int nodeId, final String why) {
         return new ChangeException(
                 what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why
-                        + "; check the membership on the current leader",
+                        + "; check the leader and the members in the status of the cluster",
                 0);
     }
 

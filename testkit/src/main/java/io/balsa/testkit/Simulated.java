@@ -240,7 +240,7 @@ public final class Simulated<C, Q, R> {
         final List<String> lines = new ArrayList<>();
         lines.add(problem.getMessage());
         if (problem.getClass() != AssertionError.class) {
-            lines.add("no replica differs:" + " unless your state machine threw an exception, this is a bug in Balsa");
+            lines.add("no replica differs: unless your state machine threw an exception, this is a bug in Balsa");
         }
         lines.add(run.faults().isEmpty() ? "faults: none needed" : "faults:");
         run.faultTexts().forEach(fault -> lines.add("  " + fault));

@@ -56,9 +56,9 @@ public final class ReadComparison implements AutoCloseable {
     public void run(final Consumer<String> output) throws IOException {
         final String size = String.format(Locale.ROOT, "%5d B, ", payloadLength);
         output.accept(Turns.run(ROUNDS, () -> usPerMib(this::readEntries), () -> usPerMib(this::addLongs))
-                .report(size + "cursor compared with a loop that sums the bytes", "us/MB"));
+                .report(size + "cursor compared with a loop that sums the bytes", "us/MiB"));
         output.accept(Turns.run(ROUNDS, () -> usPerMib(this::readEntries), () -> usPerMib(this::makeChecksums))
-                .report(size + "cursor compared with a loop that computes CRC32C", "us/MB"));
+                .report(size + "cursor compared with a loop that computes CRC32C", "us/MiB"));
     }
 
     private static double usPerMib(final LongSupplier reader) {

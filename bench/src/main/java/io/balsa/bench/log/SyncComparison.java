@@ -108,7 +108,7 @@ public final class SyncComparison {
         };
         final Turns turns = Turns.run(ROUNDS, log, () -> syncAsMuch(bare, writers, syncs));
         final long kibPerSync = Math.round(kibibytes(writers, syncs) / (syncs - 1));
-        tell(WRITERS + " writers " + way + ", " + kibPerSync + " KB per sync", "ns/KB", turns);
+        tell(WRITERS + " writers " + way + ", " + kibPerSync + " KiB per sync", "ns/KiB", turns);
     }
 
     /**

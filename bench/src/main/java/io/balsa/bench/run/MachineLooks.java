@@ -33,7 +33,7 @@ final class MachineLooks {
                 settings.integer(BenchSetting.COMMAND_BYTES),
                 settings.nanos(BenchSetting.PROBE_SECONDS));
         probes.add(probe);
-        progress.result("sync %,.0f us, 3 parallel syncs %,.0f us, loopback %,.0f us; ideal commit (limit) %,.0f us"
+        progress.result("sync %,.0f us, 3 parallel syncs %,.0f us, loopback %,.0f us; hardware limit %,.0f us"
                 .formatted(
                         probe.sync().p50Ns() / 1e3,
                         probe.sharedSync().p50Ns() / 1e3,

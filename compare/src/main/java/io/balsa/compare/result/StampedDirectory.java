@@ -28,7 +28,8 @@ public final class StampedDirectory {
         try {
             return Files.createDirectory(path);
         } catch (final FileAlreadyExistsException e) {
-            throw new IOException("another run was started in the same second: directory=" + path + "; try again", e);
+            throw new IOException(
+                    "another run or comparison was started in the same second: directory=" + path + "; try again", e);
         }
     }
 }

@@ -227,7 +227,7 @@ public final class LogProgram {
                 + (outcome.mustCatchUpTo() == 0
                         ? "every entry that it had before, according to those nodes"
                         : "every committed entry up to index " + outcome.mustCatchUpTo())
-                + ". A leader can be elected only if a majority of all members needed no repair."
+                + ". A leader can be elected only if a majority of all members has lost no entries."
                 + " Without such a majority, restore a backup";
     }
 

@@ -234,7 +234,7 @@ public final class ServerProgram implements Callable<Integer> {
                 "  advertise=HOST[:PEER_PORT:CLIENT_PORT]    address to announce, for a node that joins or has moved",
                 "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if not the one that others use",
                 "  leader.preferred=IDS              nodes that should lead, the highest priority first, as in 2,3",
-                "  sync.policy=EVERY_BATCH           EVERY_BATCH: sync before acknowledging; NEVER: do not sync",
+                "  sync.policy=EVERY_BATCH           EVERY_BATCH: sync before acknowledging; NEVER: do not sync the log",
                 "  threading.mode=SHARED             SHARED: a separate thread syncs the log;"
                         + " SHARED_INLINE_SYNC: one thread does everything",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",

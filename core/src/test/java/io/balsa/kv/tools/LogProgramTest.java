@@ -259,7 +259,7 @@ class LogProgramTest {
                 .contains(data.resolve("log").resolve("damaged-1").toString())
                 .contains(
                         "gets the missing entries from the other nodes, and does not vote until it has every committed entry up to index 40")
-                .contains("A leader can be elected only if a majority of all members needed no repair");
+                .contains("A leader can be elected only if a majority of all members has lost no entries");
         assertThat(indexIn(done)).isEqualTo(indexIn(planned));
         assertThat(printed(0, "verify")).startsWith("sound");
         assertThat(printed(0, "inspect"))

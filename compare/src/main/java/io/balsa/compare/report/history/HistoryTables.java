@@ -53,7 +53,7 @@ public final class HistoryTables {
     /** Returns one table with the changes of all metrics. A change is a clear rise or fall of a metric's value. */
     public static Table changes(final List<MetricHistory> histories) {
         final Table table =
-                new Table("Changes of level", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
+                new Table("Clear changes", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
         for (final MetricHistory history : histories) {
             for (final Change change : history.changes()) {
                 final HistoryRecord since = history.points().get(change.at()).record();

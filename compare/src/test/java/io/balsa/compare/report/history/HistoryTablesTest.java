@@ -71,7 +71,7 @@ class HistoryTablesTest {
     @Test
     void shouldSaySoWhenNoMetricChanged() {
         assertThat(HistoryTables.changesInWords(List.of(of(SampleHistory.THROUGHPUT))))
-                .isEqualTo("Changes of level\n  None: no commit clearly changed a figure.\n");
+                .isEqualTo("Clear changes\n  None: no commit clearly changed a figure.\n");
     }
 
     @Test
