@@ -43,6 +43,8 @@ final class SyncThread {
     private final AppendRequestDecoder append = new AppendRequestDecoder();
     /** End of the planned or open sync, unless a slow disk becomes fast before. */
     private long endNs;
+    /** After a slow sync, the next one begins no earlier. Otherwise a busy node could keep the other slow disks waiting forever. */
+    private long nextTurnNs;
 
     private boolean isPlanned;
     private boolean isOpen;
@@ -63,7 +65,7 @@ final class SyncThread {
             isPlanned = true;
             takesTime = machine.seesWhatArrived()
                     && (machine.hasSlowDisk() || (!scheduler.isPassing() && machine.happens(OPEN_SHARE)));
-            endNs = scheduler.nowNs() + (takesTime ? 0 : machine.syncNs());
+            endNs = takesTime ? Math.max(scheduler.nowNs(), nextTurnNs) : scheduler.nowNs() + machine.syncNs();
             scheduler.after(stepNs(), sync);
         }
     }
@@ -154,6 +156,7 @@ final class SyncThread {
         final int work = node.doSyncWork();
         isOpen = false;
         disk.duringForce(null);
+        nextTurnNs = machine.hasSlowDisk() ? scheduler.nowNs() + RETRY_NS : 0;
         final SimViolation found = violation;
         if (found != null) {
             throw found;

@@ -3,6 +3,7 @@ package io.balsa.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.node.SteppedNode;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +37,25 @@ class SyncThreadTest {
         cluster.scheduler().runUntil(7_100 * MILLI_NS);
 
         assertThat(ledByAnother[0]).isGreaterThan(persistedIndex + 100);
+    }
+
+    /** The commits keep the first follower busy. The second one must still get its turn. */
+    @Test
+    void shouldLetSlowDisksTakeTurns() {
+        cluster.start();
+        cluster.scheduler().runUntil(2_000 * MILLI_NS);
+        final SimMachine leader = Objects.requireNonNull(cluster.leader());
+        final List<SimMachine> followers =
+                cluster.machines().stream().filter(machine -> machine != leader).toList();
+        followers.forEach(machine -> machine.slowSyncs(100));
+
+        for (int step = 0; step < 4; step++) {
+            final long commitIndex = nodeOf(leader).raft().commitIndex();
+            cluster.scheduler().runUntil(cluster.scheduler().nowNs() + 500 * MILLI_NS);
+            assertThat(followers)
+                    .allSatisfy(machine ->
+                            assertThat(nodeOf(machine).raft().persistedIndex()).isGreaterThan(commitIndex));
+        }
     }
 
     @Test
