@@ -109,8 +109,8 @@ public final class LogSyncAgent implements Agent {
 
     /**
      * Returns whether the requested sync only writes a few entries to the operating system. The consensus thread then calls {@link #doWork}
-     * itself, because waking another thread would take longer than the write. Always false without {@link SyncPolicy#NEVER}. Consensus
-     * thread only.
+     * itself, because waking another thread would take longer than the write. Always false unless the policy is {@link SyncPolicy#NEVER}.
+     * Consensus thread only.
      */
     public boolean isShort() {
         return policy == SyncPolicy.NEVER

@@ -16,8 +16,9 @@ import java.nio.file.Path;
  * The file {@code origin} in the data directory. It stores the log's committed {@link Origin} (its random id). The origin is also in a log
  * entry, but that entry may have been deleted.
  *
- * <p>Older releases ignore the file. They may leave the file of an earlier node in place when they create a new data directory. So a file
- * that belongs to another directory counts as empty, and so does a damaged or missing file. The next write replaces it.
+ * <p>Older releases ignore the file. When they create a new data directory, they may leave the file of an earlier node in place. So the
+ * file counts as empty if it was written for another data directory. It also counts as empty if it is damaged or missing. The next write
+ * replaces it.
  *
  * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
  *

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A
  * power cut can lose the changes that the kernel has not written yet. By default, these are the changes of the last 30 seconds. The file
- * then has an earlier value. An earlier value is still enough to notice that a member has lost all its data. So the owner
- * {@linkplain #sync syncs} only the first value of each member.
+ * then has an earlier value. An earlier value is still enough to notice that a member has lost all its data. So the caller
+ * {@linkplain #sync syncs} the file only after the first report of each member.
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *
@@ -96,7 +96,7 @@ public final class PeerIndexFile implements AutoCloseable {
             for (long offset = 0; offset <= end; offset += StoredRecord.LENGTH) {
                 final int slot = (int) (offset / StoredRecord.LENGTH);
                 if (!tryRead(existing, offset)) {
-                    // Put new records after this unreadable page. Writing a part of it would fail, too.
+                    // Put new records after this unreadable page. A write to part of this page would fail, too.
                     isDamaged = true;
                     freeSlot = Math.max(freeSlot, (slot / PAGE_SLOTS + 1) * PAGE_SLOTS);
                 } else if (record.holds(PeerIndexDecoder.TEMPLATE_ID, header)) {

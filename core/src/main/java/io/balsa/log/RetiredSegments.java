@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * number.
  *
  * <p>The number of waiting files is limited to the number of files in the log. So a log that is regularly compacted to the same size reuses
- * all its files. Its disk use is highest directly before a compaction. The waiting files may use only a small part of the free space,
+ * all its files. The log uses the most disk space just before a compaction. The waiting files may use only a small part of the free space,
  * because the next snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * has the name of the old segment.
  *
  * <p>If the spare cannot be created, the allocator tries again later. The cause may be a full disk, a quota or too many open files. No
- * entry depends on the spare yet, and the log keeps working until it needs the spare. Only a failed sync stops the log, and only if the
- * cause is not a full disk.
+ * entry depends on the spare yet, and the log keeps working until it needs the spare. There is one exception: the log stops if a sync fails
+ * for a reason other than a full disk.
  *
  * <p>Entries that are appended together go into the same segment. Such a group is a single entry, or all entries of a message. The caller
  * first checks that there is room for the group. If the group is longer than a segment, the next segment and all later ones become longer.
@@ -38,8 +38,8 @@ final class SegmentAllocator {
     /** Minimum bytes to prepare per step: about 1 ms of work. With this size, {@link StaleSectors} writes whole pages of checksums. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
     /**
-     * Maximum bytes to prepare per step. By default, one sync writes at most this much. So the spare is ready in time, even under full
-     * load.
+     * Maximum bytes to prepare per step. With the default settings, one sync of the log writes at most this much. So the allocator is fast
+     * enough even under full load.
      */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
     /** Number of steps to skip after a failure. The pause lasts some seconds on an idle node, and less than a second under load. */

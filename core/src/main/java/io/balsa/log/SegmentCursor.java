@@ -126,8 +126,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Verifies the next entry together with the following ones. The check ends at the next entry that is listed in the segment's offset
-     * index, but no later than the last committed entry.
+     * Verifies a range of entries that starts at {@code nextIndex}. The range ends before the first later entry that the segment's offset
+     * index lists. It contains only committed entries.
      */
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {

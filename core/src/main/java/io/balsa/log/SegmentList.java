@@ -69,7 +69,7 @@ final class SegmentList {
         return current[first].firstIndex();
     }
 
-    /** Returns the total length in bytes of the files that contain no entry after an index. */
+    /** Returns the total length in bytes of the segments that end at or before {@code index}. */
     long bytesUntil(final long index) {
         long bytes = 0;
         for (final LogSegment segment : segments) {

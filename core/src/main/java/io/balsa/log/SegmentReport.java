@@ -73,7 +73,7 @@ public record SegmentReport(
      * @param offset start of the damage, in bytes
      * @param expected expected content
      * @param found content found
-     * @param repairable whether the bytes are damaged; false if they belong to another node or another version
+     * @param repairable true for damaged bytes; false for bytes that another node or another version wrote
      * @hidden internal
      */
     public record FoundDamage(long offset, String expected, String found, boolean repairable) {}

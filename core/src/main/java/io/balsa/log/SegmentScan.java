@@ -58,9 +58,9 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the valid entries are followed by a complete entry with the wrong index or term, which is damage. Returns false for a
-     * complete entry with the right index and term. Such an entry counts as a torn write: it became complete only when the scan set the
-     * unwritten sectors to zero.
+     * Returns whether the scan stopped at a complete entry with the wrong index or term, which is damage. Returns false if that entry has
+     * the right index and term. In that case, the entry was incomplete until the scan set the unwritten sectors to zero, so it counts as a
+     * torn write.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();

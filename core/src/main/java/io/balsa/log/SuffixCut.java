@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
- * <p>The cut is recorded on disk for two reasons. First, after a crash, removed entries and their replacements must never be next to each
- * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed
- * entry followed a new entry, recovery could not detect this by index or term. Second, an interrupted cut must not look like damage
- * in the middle of the log. So the cut has three steps, each durable before the next:
+ * <p>This removal, the cut, is recorded on disk for two reasons. First, a crash must never leave removed entries after their replacements.
+ * Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed entry
+ * followed a new entry, recovery could not detect this by index or term. Second, an interrupted cut must not look like damage in the middle
+ * of the log. So the cut has three steps, each durable before the next:
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * in step 2, recovery finds the record and repeats step 2, regardless of how far step 2 had got. After a crash in step 3, the log is
  * already cut. The record is then invalid, or removes nothing.
  *
- * <p>The emptied file becomes the spare. The log has already promised room for the entries that replace the removed ones, and for the first
- * entries of new leaders. A full disk may have no space for another file, or even for another file name. So the file keeps its name.
+ * <p>The emptied file becomes the spare. It is not deleted, because the log relies on its space: for the entries that replace the removed
+ * ones, and for the first entries of new leaders. It is not renamed either, because a full disk may have no space for a new file name.
  *
  * @param fromIndex first removed index
  * @param fromOffset offset of its frame
@@ -61,8 +61,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Deletes the files of removed segments, except for one. If possible, the longest file is kept, because the log may have promised its
-     * room to new entries. The kept file gets the name of the first removed segment.
+     * Deletes the files of removed segments, except for one. If possible, the longest file is kept, because the log may already rely on its
+     * space for new entries. The kept file gets the name of the first removed segment.
      *
      * @param removed the removed segments in order, at least one
      * @return the segment whose file remains
@@ -85,7 +85,7 @@ record SuffixCut(long fromIndex, int fromOffset) {
             disk.rename(from, to);
             return true;
         } catch (final IOException e) {
-            // Ignore the error: the cut must still end, and the shorter file also gives room.
+            // Ignore the error: the cut must be completed. The shorter file is kept instead.
             return false;
         }
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides whether an invalid entry is damaged, or whether a power cut only interrupted its write.
+ * Decides whether an invalid entry is damaged, or only incomplete because a power cut interrupted its write.
  *
  * <p>Before the write, the file contained zeroes. If the file is reused, {@link SegmentImage} shows sectors with old content as zeroes.
  * An interrupted (torn) write stores only some pieces of the data, in any combination, and the other pieces stay zero. So an incomplete
@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * <p>These rules apply only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry
  * that was acknowledged after the manifest was last synced, less than a second before the power cut. Damage to such an entry looks like a
  * torn write if the entry is the last one, or if a piece of it is zero. In a reused file, damage also looks like a torn write if a sector
- * of the entry equals the file's old content.
+ * of the entry has the same bytes as before the reuse.
  */
 final class TornTail {
     /** Result of {@link #wholeEntryBehind} if there is no such entry. */

@@ -29,7 +29,7 @@
  * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
  * instead ({@link io.balsa.log.StaleSectors}). The checksums need 1/128 of the file's size. If a sector still matches its checksum,
  * recovery reads it as zeroes ({@link io.balsa.log.SegmentImage}). An old entry has a lower index, so it cannot be mistaken for a new
- * entry. Other readers never see the old bytes, because they stop at the end of the written entries.
+ * entry. After recovery, readers never see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
@@ -95,9 +95,9 @@
  *       valid entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
  *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
  *   <li>So recovery cannot always distinguish damage from a torn write. This affects the entries that were written in the last second
- *       before a power cut. If one of these entries is damaged, it counts as torn if it is the last entry, or if a piece of it contains
- *       only zeroes. In a reused file, it also counts as torn if one of its sectors still has the old content. The node reports what it
- *       removed ({@link io.balsa.log.CutTail}).
+ *       before a power cut. A damaged entry from that second counts as torn if it is the last entry, or if a piece of it contains only
+ *       zeroes. In a reused file, it also counts as torn if one of its sectors still has the old content. The node reports what it removed
+ *       ({@link io.balsa.log.CutTail}).
  *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
  *       This happens only if the entry in the payload has the next index and term, and lies exactly at the place of a torn write. This can
  *       only affect applications whose commands contain entries of a Balsa log.

@@ -70,7 +70,7 @@ final class AppendMessages {
             return "number out of range";
         }
         if (prevTerm > term || (entryCount > 0 && (entriesTerm < prevTerm || entriesTerm > term))) {
-            return "the terms are not in ascending order";
+            return "the message does not satisfy prevTerm <= entriesTerm <= term";
         }
         final int headLength = PeerMessage.BLOCK_OFFSET + AppendRequestDecoder.BLOCK_LENGTH;
         final String fault = entries.wrap(buffer, offset + headLength, length - headLength)

@@ -14,14 +14,14 @@ public interface IndexReportHandler {
     int WITNESS = 65_535;
 
     /**
-     * Called when a connection to a peer is ready. Messages that are sent during this call are the first on the
-     * connection. Only the message with the log's origin (its random id) precedes them.
+     * Called when a connection to a peer is ready. Messages that are sent during this call precede all others on the connection, except the
+     * message with the log's origin (its random id).
      */
     void onPeerConnected(int peerId);
 
     /**
-     * Receives the report of a peer. The report describes the peer's own log. It also contains the highest index that
-     * the peer has ever received from this node.
+     * Receives the report of a peer. The report describes the peer's own log. It also contains the highest index that this node has ever
+     * reported to the peer.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none

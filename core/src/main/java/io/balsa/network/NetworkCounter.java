@@ -11,7 +11,7 @@ public enum NetworkCounter {
     BYTES_SENT,
     /** Write calls on sockets. One call can write several queued messages. */
     WRITES,
-    /** Writes that accepted only part of the data. The rest waits in the peer's queue. */
+    /** Socket writes that sent only part of the data. The rest waits in the peer's queue. */
     PARTIAL_WRITES,
     /** Messages rejected because the peer's queue was full. */
     BACK_PRESSURED,
@@ -40,7 +40,7 @@ public enum NetworkCounter {
     CONNECTS_FAILED,
     /** Connections that were opened between this node and other members. */
     CONNECTIONS_OPENED,
-    /** Connections that ended, for any reason, between this node and other members. */
+    /** Connections between this node and other members that have ended, for any reason. */
     CONNECTIONS_LOST,
     /** Connections that ended because the same member opened a newer one. */
     CONNECTIONS_REPLACED,

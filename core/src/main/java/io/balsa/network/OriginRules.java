@@ -29,8 +29,8 @@ public interface OriginRules {
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 
     /**
-     * Returns whether a peer's log is foreign: it comes from a separate start of the cluster with empty directories. The messages of that
-     * peer must then be ignored.
+     * Returns whether a peer's log is foreign. This means that the cluster was created twice, and the two logs have no common history. The
+     * messages of that peer must then be ignored.
      */
     default boolean isForeign(final int peerId) {
         return false;
@@ -41,7 +41,7 @@ public interface OriginRules {
         return false;
     }
 
-    /** Returns whether the origins of the logs allow a peer and this node to have the same entry at an index. */
+    /** Returns whether a peer and this node can have the same entry at {@code index}. Only the origins of their logs are compared. */
     default boolean canAgree(final int peerId, final long index) {
         return true;
     }

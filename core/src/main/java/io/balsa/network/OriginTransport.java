@@ -8,9 +8,9 @@ import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. A peer's log may
- * come from a separate start of the cluster with empty directories. Such a peer gets only the origin and no other message. To the
- * consensus core, that peer seems to be disconnected.
+ * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. If the cluster was
+ * created twice, a peer's log may have no common history with this node's log. Such a peer gets only the origin and no other message. To
+ * the consensus core, that peer seems to be disconnected.
  *
  * <p>Threading: the same rules as for the wrapped {@link Transport}.
  */

@@ -43,8 +43,8 @@ public final class OwnHost {
     }
 
     /**
-     * Returns whether a host is a loopback address on every machine. Among host names, this is true only for {@code localhost}. On Debian,
-     * the name of a machine resolves to a loopback address, but only on that machine.
+     * Returns whether a host is a loopback address on every machine. Among host names, this is true only for {@code localhost}. A machine's
+     * own name does not count: on Debian, it resolves to a loopback address, but only on that machine.
      *
      * @param address the address of the host on this machine
      */

@@ -193,7 +193,7 @@ public final class PeerDispatcher implements FrameHandler {
         return true;
     }
 
-    /** Checks everything except the values of the message's fields. Returns a description of the error, or null. */
+    /** Checks the version, type, length, head checksum and group id of a message. Returns a description of the error, or null. */
     private @Nullable String checkHead(
             final DirectBuffer buffer, final int offset, final int length, final FrameChecksum checksum) {
         if (length < PeerMessage.MIN_LENGTH) {
