@@ -12,7 +12,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects members whose logs come from a separate start of the cluster with empty directories.
+ * Detects members whose log was created independently of this node's log.
  *
  * <p>Raft treats two entries as equal if their index and term are equal. This holds as long as all logs have a common history. But suppose
  * that a majority was started again with empty directories, while another member still has the old log. Both logs then have an entry 1 of
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   this node's     the peer's           relation
  *   any             the same             SAME       the logs belong together
- *   committed       committed, another   FOREIGN    two starts of the cluster: the nodes ignore each other
+ *   committed       committed, another   FOREIGN    the logs were created independently: the nodes ignore each other
  *   committed       none, or another     BEHIND     the peer lacks a committed entry, so it cannot be leader for this node
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
  * <p>An origin is stored in a log entry. If two logs have different origins, the logs differ at the index of the earlier origin entry, and
- * at all later indexes. If both logs nevertheless have the same term at such an index, they come from two starts of the cluster (FOREIGN).
+ * at all later indexes. If both logs nevertheless have the same term at such an index, they were created independently (FOREIGN).
  *
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
@@ -57,8 +57,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns a transport that sends the origin (random id) of this node's log before any other message. If a peer's log comes from a
-     * separate start of the cluster, the transport sends only the origin to that peer.
+     * Returns a transport that sends the origin (random id) of this node's log before any other message. If a peer's log was created
+     * independently of this node's log, the transport sends only the origin to that peer.
      */
     public Transport guard(final Transport transport, final int groupId) {
         return new OriginTransport(transport, groupId, own, this);

@@ -264,7 +264,7 @@ public class PeerPublisher {
     }
 
     /**
-     * Tells a peer the state of this node's log, and the highest index that the peer has ever reported; see
+     * Tells a peer the state of this node's log, and the highest index that this node has ever received in a report from that peer; see
      * {@link IndexReportHandler#onIndexReport}.
      */
     public boolean sendIndexReport(

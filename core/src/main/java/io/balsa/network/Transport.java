@@ -37,8 +37,8 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Replaces the list of nodes to which this node keeps connections. A connection stays open if only the address of
-     * its node changes. By default, a transport keeps the list that it was given when it was opened.
+     * Replaces the list of nodes to which this node keeps connections. If a node stays in the list but has a new address, its connection
+     * stays open. The default implementation does nothing, so the transport keeps its initial list.
      *
      * @param peers may include this node. Connections to nodes that are not in this list are closed, and the handler is not notified
      */
@@ -47,8 +47,8 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Reports the address of this node to each peer that is not connected, and repeats this until the peer is connected. The peer may not
-     * know this node, or may look for it at a former address.
+     * Repeatedly tries to send the address of this node to each unconnected peer, until that peer is connected. The peer might not know
+     * this node, or might know only its former address.
      */
     default void introduce(final Announcement own) {
         // Optional: if a transport does not implement this method, all members must be in the settings.

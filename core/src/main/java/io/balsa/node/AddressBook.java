@@ -37,7 +37,7 @@ final class AddressBook {
     private final NodeConfig config;
     private final IntPredicate isNeeded;
     private final NavigableMap<Integer, Announcement> announced = new TreeMap<>();
-    /** The newest received announcement that gives this node an address other than its actual one, null for none. */
+    /** The newest received announcement that states a wrong address for this node, null for none. */
     private @Nullable Announcement rival;
 
     private int changeCount;
@@ -136,7 +136,7 @@ final class AddressBook {
         }
     }
 
-    /** Records that a node has an id. The id then stays reserved even if the node is removed before it has announced an address. */
+    /** Marks a node id as used. The id stays reserved even if the node is removed before it has announced an address. */
     void reserve(final int nodeId) {
         merge(new Announcement(nodeId, Announcement.FROM_SETTINGS, UNKNOWN));
     }

@@ -75,7 +75,7 @@ final class AdminRequests {
     }
 
     /**
-     * Asks the cluster to add, as a learner, a node that is not running yet; see {@link Newcomers}.
+     * Asks the cluster to add a learner that is not running yet; see {@link Newcomers}.
      *
      * @param wantedId id for the new node, 0 for any
      * @return a future that completes with the settings for the new node
@@ -180,8 +180,8 @@ final class AdminRequests {
     }
 
     /**
-     * Handles the end of a leadership transfer, and completes the oldest requests with that target. For example, if the requested targets
-     * are 2, 3, 2, the end of the first transfer completes only the first request.
+     * Handles the end of a leadership transfer. Completes requests from the front of the queue, as long as their target is
+     * {@code targetId}. For example, if the requested targets are 2, 3, 2, the end of the first transfer completes only the first request.
      */
     void onTransferEnded(final int targetId, final boolean succeeded) {
         status.update(raft);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 final class AvailabilityCheck {
     /** Maximum time that a healthy cluster needs to elect a leader that can commit, in milliseconds. */
     private static final int LEADER_WAIT_MS = 5_000;
-    /** Another limit for the time to elect a leader, in election timeouts. The longer of the two limits applies. */
+    /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
     private static final int MANY_ELECTIONS = 10;
 
     private final Raft raft;

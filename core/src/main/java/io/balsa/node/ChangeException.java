@@ -95,7 +95,8 @@ public final class ChangeException extends RuntimeException {
     static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(
                 what + " refused by node " + nodeId
-                        + ": reason=another change has removed the new voter; check the membership, then add it again",
+                        + ": reason=another change has removed the new voter;"
+                        + " check the members, then add the voter again",
                 Refusal.NOT_CAUGHT_UP);
     }
 

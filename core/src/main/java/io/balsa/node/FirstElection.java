@@ -6,8 +6,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Makes a node without data wait before it starts its first election. The delay allows the later members to connect. A later member is a
- * member that is not one of the initial members.
+ * Makes a node without data wait before it starts its first election. The delay gives the <em>later members</em> time to connect. These are
+ * the members that were added after the cluster was created.
  *
  * <p>A node without data may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its initial
  * members lose their disks. They could elect a leader among themselves, and start again without the data. The first message from a later
@@ -22,9 +22,9 @@ import java.util.function.Supplier;
  */
 final class FirstElection {
     /**
-     * Maximum delay in milliseconds. If the election timeout is longer, it is the maximum instead. A running member may need four seconds
-     * to reconnect to this node. In that time, the member notices that its connection is dead, lets one connection attempt time out, and
-     * connects again.
+     * Maximum delay in milliseconds. If the election timeout is longer than this value, the election timeout is used instead. A running
+     * member may need four seconds to reconnect to this node. In that time, the member notices that its connection is dead, lets one
+     * connection attempt time out, and connects again.
      */
     static final int MAX_WAIT_MS = 4_500;
 

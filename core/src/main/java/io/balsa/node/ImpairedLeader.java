@@ -11,8 +11,9 @@ import io.balsa.consensus.membership.Membership;
  * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
  *
- * <p>An ordinary election says nothing about the other disks. So after the first one that it wins, the node asks again at once. After each
- * further one it waits longer, because the other nodes may be unable to win an election.
+ * <p>This node may also become leader again by an ordinary election, without a transfer. That does not show that the other disks are full.
+ * So after the first such election, the node starts a new transfer at once. After each further election it waits longer, because the other
+ * nodes may be unable to win an election.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
  * leader cannot conclude that the other disks are full too. Its first wait is therefore short. Each time the leadership returns, the node

@@ -44,7 +44,7 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
-    /** Whether this duty cycle reuses an earlier time entry, because the command that the entry was written for still waits for space. */
+    /** Whether this duty cycle reuses the last time entry. That entry was written for a command that is still waiting for log space. */
     private boolean isKept;
     /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;

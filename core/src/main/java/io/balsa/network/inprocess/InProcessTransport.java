@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * A node's connection to an {@link InProcessNetwork}. {@link #doWork} delivers received messages. That method ignores the time argument.
+ * A node's connection to an {@link InProcessNetwork}. {@link #doWork} delivers received messages, and ignores its time argument.
  *
  * <p>Threading: one thread per node. Ownership: see {@link Transport}. Allocates nothing after construction.
  */

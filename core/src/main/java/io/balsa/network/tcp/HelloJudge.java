@@ -112,9 +112,9 @@ final class HelloJudge {
             return misdirected;
         }
         if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
-            return "nodeId=" + from.targetId() + " rejects an address of nodeId=" + from.nodeId()
-                    + ", because its own protocol version is too old: versions=" + handshake.versions()
-                    + "; start the rejecting node without peer.version, or add the address to its member list";
+            return "nodeId=" + from.targetId() + " rejects the address announced by nodeId=" + from.nodeId()
+                    + ", because the rejecting node's protocol is too old: versions=" + handshake.versions()
+                    + "; start that node without peer.version, or add the address to its members list";
         }
         return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
     }
@@ -213,7 +213,7 @@ final class HelloJudge {
     private static void write(final SocketChannel channel, final ByteBuffer message) throws IOException {
         channel.write(message);
         if (message.hasRemaining()) {
-            throw new IOException("a new connection did not accept the answer to its Hello");
+            throw new IOException("could not write the whole handshake answer to the socket");
         }
     }
 }

@@ -48,8 +48,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
      */
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
     /**
-     * Number of attempts to send the Hello after an Introduction. With optional TLS, only every second attempt reaches a peer without TLS.
-     * If Introduction and Hello alternated, that peer might never get a Hello.
+     * Number of connection attempts with a Hello that follow each Introduction. With optional TLS, only every second attempt reaches a peer
+     * without TLS. If Introduction and Hello alternated, that peer might never get a Hello.
      */
     private static final int HELLO_ATTEMPTS = 2;
 
@@ -255,7 +255,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 isIntroducing ? handshake.introduction(peer.nodeId()) : handshake.hello(peer.nodeId(), attempt);
         current.write(message);
         if (message.hasRemaining()) {
-            throw new IOException("a new connection did not accept " + message.limit() + " bytes");
+            throw new IOException(
+                    "could not write the whole handshake message to the socket: length=" + message.limit());
         }
         helloAttempts = isIntroducing && sendsHello() ? HELLO_ATTEMPTS : 0;
         answer.clear();

@@ -61,8 +61,8 @@ public record TcpSettings(
     }
 
     /**
-     * Returns the default settings. They suit networks whose round trip is much shorter than the pause between connection attempts, which
-     * is 10 to 250 ms.
+     * Returns the default settings. The pause between connection attempts is 10 to 250 ms. The defaults are meant for networks with a
+     * round-trip time far below that pause.
      *
      * @param maxMessageLength length of the longest message in bytes
      */
