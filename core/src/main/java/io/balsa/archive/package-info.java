@@ -48,8 +48,9 @@
  *
  * <h2>The node never waits</h2>
  *
- * <p>The node deletes old entries from its log even if they are not archived yet. If the archive then lacks entries, it continues with the
- * newest snapshot, and has a gap. The archive also gets a gap when a follower receives a snapshot instead of entries.
+ * <p>The node deletes old entries from its log even if they are not archived yet. If that happens, the archive gets a gap: it skips the
+ * deleted entries and continues with the newest snapshot. The archive also gets a gap when a follower receives a snapshot instead of
+ * entries.
  */
 @NullMarked
 package io.balsa.archive;

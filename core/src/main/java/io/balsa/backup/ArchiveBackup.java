@@ -40,8 +40,8 @@ import org.agrona.collections.MutableReference;
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
     /**
-     * A time mark gives only an interval in which its entries were applied. A requested time inside such an interval is rejected if it is
-     * more than this much after the interval's start.
+     * A time mark gives only an interval in which its entries were applied. A requested time inside that interval may be at most this many
+     * milliseconds after the interval's start. A later time inside the interval is rejected.
      */
     private static final long MOST_DOUBT_MS = 5_000;
 
@@ -96,7 +96,7 @@ public final class ArchiveBackup {
      * acknowledged up to that time. The state may also have commands that arrived up to {@code timeStepMs} later. With any other state
      * machine, the state has no command from after the given time. But it may lack commands from just before that time.
      *
-     * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
+     * @param stateMachines creates empty state machines. The returned state keeps one of them and closes it later; this method closes the
      *     others
      */
     public ReplayedState atTime(final Supplier<? extends StateMachine> stateMachines, final Instant time) {
@@ -255,7 +255,7 @@ public final class ArchiveBackup {
     private static void requireKnownOrder(final TimeMark mark, final long index, final long timeMs) {
         if (timeMs - mark.afterMs() > MOST_DOUBT_MS) {
             throw new IllegalArgumentException("the archive was behind the log at the requested time,"
-                    + " so it does not show which entries were written before that time: time="
+                    + " so it is unknown which entries were written before that time: time="
                     + Instant.ofEpochMilli(timeMs)
                     + ", first uncertain index=" + index
                     + "; use the folder of another node, or an index, or a time at or after "

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after a majority of the nodes
- * is lost. You can also use it to get the state from before a mistake. This class combines the snapshots and logs of all
- * directories, and applies the result to the state machine. The directories are not changed.
+ * is lost. You can also use it to get an earlier state, for example the state before data was deleted by mistake. This class combines the
+ * snapshots and logs of all directories, and applies the result to the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
@@ -150,7 +150,10 @@ public final class OfflineBackup {
         }
     }
 
-    /** Loads the newest snapshot that is not after the requested index and time. If there is none, begins with an empty state. */
+    /**
+     * Loads the newest snapshot that is at or before both the requested index and the requested time. If there is none, begins with an
+     * empty state.
+     */
     private LogReplay begin(
             final Supplier<? extends StateMachine> stateMachines, final long lastIndex, final long lastMs) {
         for (final SnapshotFile snapshot : log.snapshots()) {

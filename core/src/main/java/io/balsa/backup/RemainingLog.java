@@ -102,9 +102,8 @@ final class RemainingLog {
     }
 
     /**
-     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips entries that were certainly
-     * never committed. An entry is skipped if its term is older than the term of this log's last entry, or if it contradicts the newest
-     * snapshot.
+     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips an entry if its term
+     * is older than the term of this log's last entry, or if it contradicts the newest snapshot. Such an entry was never committed.
      */
     void forEachUnreachable(final EntryConsumer consumer) {
         final MutableLong passed = new MutableLong(newest.index());

@@ -138,7 +138,7 @@ public record RemainingNode(
         return newest(snapshots);
     }
 
-    /** Returns the last entry of the newest snapshot. The newest snapshot must be the first in the list. */
+    /** Returns the index and term of the last entry that the newest snapshot covers. The newest snapshot must be the first in the list. */
     static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
         return snapshots.isEmpty()
                 ? NewestSnapshot.NONE

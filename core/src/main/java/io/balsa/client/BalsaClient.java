@@ -165,8 +165,8 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Like {@link #commandAsync}, for callers that must neither allocate nor wait. The client calls the handler when it has the result.
      *
-     * <p>Allocates nothing for short commands, by default up to 4 KiB. This length limit is {@link ClientConfig.Builder#retainedBytes
-     * retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
+     * <p>Allocates nothing if the command is within a length limit, which is 4 KiB by default. The limit is
+     * {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
      *
      * @param buffer contains the command; borrowed for the call
      * @param id chosen by the caller; the handler receives this id in its {@code sequence} parameter

@@ -315,7 +315,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets the ping interval. The client sends a ping if it has sent nothing, or has received nothing, for this time. Default: 250 ms.
+         * Sets the ping interval. The client sends a ping if it has sent nothing for this long, or has received nothing for this long.
+         * Default: 250 ms.
          */
         public Builder pingInterval(final Duration interval) {
             pingInterval = interval;

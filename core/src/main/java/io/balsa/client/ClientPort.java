@@ -53,8 +53,8 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Updates the addresses of the leader and the other members, which the port reports to clients. By default, a port
-     * keeps the addresses from its settings.
+     * Updates the addresses of the leader and the other members, which the port reports to clients. The default implementation does
+     * nothing, so the port still reports the addresses from its settings.
      *
      * @param addresses client addresses as {@code host:port}, by node id; this node is included. The text is empty for a member whose
      *     address is not known

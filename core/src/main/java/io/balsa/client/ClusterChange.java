@@ -9,9 +9,9 @@ import org.agrona.DirectBuffer;
  * Changes the members or the leader of a running cluster. It sends the request to the current leader and waits until the change has taken
  * effect.
  *
- * <p>A new node gets its id and settings from {@link #join}. Start the node, and then {@linkplain #send send}
- * {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. Once the node has caught up,
- * the leader lets it vote. If that takes longer than the request timeout, repeat the request later.
+ * <p>A new node gets its id and settings from {@link #join}. Start the node, and then {@linkplain #send send} {@code ADD_VOTER}. If the
+ * node has the setting {@code witness}, send {@code ADD_WITNESS} instead. Once the node has caught up, the leader lets it vote. If that
+ * takes longer than the request timeout, repeat the request later.
  *
  * <p>A request describes the desired result, so it is safe to repeat. The client repeats it if the leader changes meanwhile.
  *

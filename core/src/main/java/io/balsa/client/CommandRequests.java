@@ -87,7 +87,7 @@ final class CommandRequests {
         return sessionId;
     }
 
-    /** Called when the answer to another kind of request shows that the node is no longer the leader. */
+    /** Called when the node reports that it is no longer the leader, in its answer to a request other than a command. */
     void onNotLeader() {
         leader.onNotLeader(nowNs);
     }
@@ -139,9 +139,9 @@ final class CommandRequests {
     }
 
     /**
-     * Returns the limit for commands that are sent but not answered yet. A command that follows an abandoned command waits until all
-     * earlier commands have a result. Only then can its frame acknowledge the sequence of the abandoned command. After that
-     * acknowledgement, no node applies the abandoned command.
+     * Returns the limit for commands that are sent but not answered yet. If a command was abandoned, the client sends later commands only
+     * after all earlier commands have a result. Only then can the frame of a later command acknowledge the sequence of the abandoned
+     * command. After that acknowledgement, no node applies the abandoned command.
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;

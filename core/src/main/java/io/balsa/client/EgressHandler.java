@@ -3,7 +3,7 @@ package io.balsa.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the messages for clients that the duty cycle has put on the {@link EgressRing}.
+ * Receives messages from the {@link EgressRing}. The duty cycle puts these messages on the ring, and they are addressed to clients.
  *
  * <p>Threading: the gateway's thread. Ownership: buffers are borrowed until the method returns.
  */
@@ -16,7 +16,7 @@ public interface EgressHandler {
     void onCommandReply(long sessionId, long sequence, int status, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Receives the rejection of a command that was not appended. The rejection goes to the connection that sent it.
+     * Receives the rejection of a command that was not appended. The rejection goes to the connection that sent the command.
      *
      * @param status code of a {@link ResponseStatus}
      */
@@ -26,7 +26,7 @@ public interface EgressHandler {
      * Called when a session was opened.
      *
      * @param gatewayId the gateway that received the request; may be the gateway of another node
-     * @param window maximum number of commands that the session may have unanswered
+     * @param window maximum number of unanswered commands in the session
      */
     void onSessionOpened(long gatewayId, long connectionId, long correlationId, long sessionId, int window);
 

@@ -112,7 +112,7 @@ public final class EgressRing {
      * Adds a message that says that a session is open.
      *
      * @param gatewayId the gateway that received the request, as recorded in the log entry; other gateways ignore the message
-     * @param window maximum number of commands that the session may have unanswered
+     * @param window maximum number of unanswered commands in the session
      * @return false if the ring is full
      */
     public boolean offerSessionOpened(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Asks the leader for the events of the session. The leader answers as soon as there are new events. The client asks again only after it
  * has handled them. So a slow client does not delay other clients.
  *
- * <p>Nodes that run the first release of Balsa do not know this request and would close the connection. So the client
- * does not ask them.
+ * <p>Nodes that run the first release of Balsa do not know this request and would close the connection. So the client does not send it to
+ * those nodes.
  *
  * <p>Threading: one owner.
  */

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which node the client tries next: the node that others report as the leader. Without such a hint, the client
  * tries each member in turn.
  *
- * <p>The client knows the members from its settings and from the last leader that it reached. So the client still finds the cluster after
- * all the nodes in its settings were replaced.
+ * <p>The client knows the members from its settings and from the last leader that it reached. So the client can find the cluster even if
+ * all the nodes in its settings have been replaced.
  *
  * <p>If a leader has just failed, other nodes often still report it as the leader. The client ignores such hints. It
  * also ignores hints that form a cycle, such as two nodes that name each other.

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * stops answering, it finds the next node.
  *
  * <pre>
- *              address known   connected         welcomed as wanted
+ *              address known   connected         a suitable node accepts
  *   LOOKING_UP -----------> CONNECTING -----> GREETING ---------------------> UP
- *      ^                      |                | welcomed by another,        |
- *      | the next one's turn  |                | which knows no leader       | leader changed, unknown
+ *      ^                      |                | the node is a follower      |
+ *      | try the next node    |                | and knows no leader         | the node no longer leads
  *      |                      |                +----------> LISTENING <------+
  *   PAUSING                   |                                |
  *      ^   failed, silent, time is up                          |

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
- * have executed it, or may still do so. A request may be sent several times, on different connections. A rejection says nothing about
- * earlier connections, so the current connection is tracked separately.
+ * have executed it, or may still do so. A request may be sent several times, on different connections. If the current node rejects a
+ * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
+ * connection and for earlier connections.
  *
  * <p>Threading: one owner. Ownership: this object owns its memory.
  */
@@ -146,8 +147,8 @@ final class OutstandingRequests {
     }
 
     /**
-     * Finds room for the frame of the request {@link #next}; {@link #commit} adds it. If the frame is larger than the
-     * whole buffer, the request must wait until the buffer is empty. The buffer then grows.
+     * Finds room for the frame of a new request, whose sequence is {@link #next}. The caller then adds the request with {@link #commit}. If
+     * the frame is larger than the whole buffer, the request must wait until the buffer is empty. The buffer then grows.
      *
      * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
      * @param window maximum number of requests from the oldest unanswered one to the new one, inclusive
@@ -246,7 +247,7 @@ final class OutstandingRequests {
         buffer.putLong(offset(slot(sequence)) + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Marks every unanswered request of a lost connection, so that these requests are sent again in order. */
+    /** Marks all unanswered requests of a lost connection as unsent, so that they are sent again in order. */
     void rewind(final SendBuffer lost) {
         // Check all requests, not only those before nextToSend. The loss of another connection may already have reset
         // nextToSend to the oldest request.

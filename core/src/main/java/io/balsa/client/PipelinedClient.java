@@ -287,7 +287,7 @@ public final class PipelinedClient implements AutoCloseable {
         if (isIdle && !commands.isConnected()) {
             return "the leader has not opened a session in time: leader=" + leader.address() + ", " + timeout
                     + "; check that a majority of the nodes can store entries. If commits need two zones,"
-                    + " check that two are reachable. Otherwise raise the request timeout";
+                    + " check that two zones are reachable. If you find no problem, raise the request timeout";
         }
         if (isIdle) {
             return "the leader was found too late: leader=" + leader.address() + ", " + timeout

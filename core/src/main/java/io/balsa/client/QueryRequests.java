@@ -258,8 +258,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     /**
      * Fails the queries that exceed the node's limit. Otherwise the node would receive such a query and close the connection, and later
-     * queries would never be sent. If the node runs the first release, also converts the queries to the old format, because that node would
-     * close the connection on an unknown kind of query.
+     * queries would never be sent. If the node runs the first release, also converts the queries to the old format, because that node
+     * closes the connection when it receives an unknown kind of query.
      */
     private void adaptToNode() {
         final MemberConnection way = way();
