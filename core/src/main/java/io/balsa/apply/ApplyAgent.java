@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * that sends a command again.
  *
  * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and
- * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}; this may be the consensus
- * thread, too. The commit index is published with a release store after the entries are in the log. The agent reads it with an acquire load
- * before it reads the entries.
+ * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}. The agent may also run on the
+ * consensus thread. The commit index is published with a release store after the entries are in the log. The agent reads it with an acquire
+ * load before it reads the entries.
  *
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
  * closes only the state machine.
@@ -201,11 +201,11 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Creates a view of the current sessions and state, which the snapshot thread writes.
+     * Creates a view of the current sessions and state. The snapshot thread then writes this view to a file.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      *
-     * @param head head with {@link #appliedIndex}, {@link #appliedTerm} and the current membership
+     * @param head metadata of the snapshot, with {@link #appliedIndex}, {@link #appliedTerm} and the current membership
      * @return null if the state machine does not support snapshots
      */
     public @Nullable AppliedSnapshot beginSnapshot(final SnapshotHead head) {

@@ -23,7 +23,7 @@ final class DueTimers {
     private int count;
     private int taken;
 
-    /** @param batch number of timers whose slots in the index are loaded into the CPU cache together */
+    /** @param batch maximum number of ids in one call of {@code index.prefetch}, which loads their timers into the CPU cache */
     DueTimers(final TimerIndex index, final int batch) {
         this.index = index;
         this.batch = batch;

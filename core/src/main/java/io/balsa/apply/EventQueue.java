@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  */
 final class EventQueue {
     private final ReplyStore store;
-    /** Ids of the events in the store. The array index is the low bits of the event number. The length is a power of two. */
+    /** Ids of the events in the store. The low bits of an event's number are its index in this array, whose length is a power of two. */
     private int[] ids = new int[4];
 
     private long firstNumber;

@@ -10,12 +10,13 @@ import org.agrona.concurrent.NanoClock;
  * blocks all other work.
  *
  * <p>The log indexes at which a hash may be taken are evenly spaced. They are called checkpoints here, and are numbered from 1. A node uses
- * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. A node
- * chooses the smallest step for which the time between two hashes is at least {@link #REST_FACTOR} times the duration of one hash.
+ * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. The
+ * time between two hashes must be at least {@link #REST_FACTOR} times the duration of one hash. A node uses as many checkpoints as this
+ * rule allows.
  *
- * <p>A node also takes a hash when it first reaches a multiple of a new, higher power of two. For example, a new node takes hashes at the
- * checkpoints 1, 2, 4 and 8. These extra hashes show that the state is growing, long before one hash takes as long as an election timeout.
- * If two hashes in a row take longer than a limit, the node takes no more hashes.
+ * <p>A node also takes a hash if the checkpoint's number has more trailing zero bits than all numbers that the node has seen before. For
+ * example, a new node takes hashes at the checkpoints 1, 2, 4 and 8. These extra hashes show that the state is growing, long before one
+ * hash takes as long as an election timeout. If two hashes in a row take longer than a limit, the node takes no more hashes.
  *
  * <p>Threading: the apply thread.
  */

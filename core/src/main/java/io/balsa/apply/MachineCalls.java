@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so the command
- *       fails on all nodes. If the exception stopped the node, all nodes would stop, and they would stop again after each restart.
- *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. If the exception stopped the node,
- *       the client would repeat the request on the next node, until all nodes had stopped.
- *   <li>If {@link #beginSnapshot} throws, there is no snapshot. If the exception stopped the node, it would stop every node at its next
+ *       fails on all nodes. The node must not stop, because then all nodes would stop, and they would stop again after each restart.
+ *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. The node must not stop, because the
+ *       client would then send the request to the next node, and stop that node, too.
+ *   <li>If {@link #beginSnapshot} throws, there is no snapshot. The node must not stop, because then each node would stop at its next
  *       snapshot.
  *   <li>An exception does stop the node if its cause is local to this node, such as its memory, its disk or its JVM.
  * </ul>
@@ -106,7 +106,7 @@ final class MachineCalls {
      * Tells the state machine that a session was opened or has ended. The session opens or ends even if the state
      * machine throws an exception.
      *
-     * @param end why the session has ended; null if the session is open
+     * @param end why the session has ended; null if the session was just opened
      */
     void session(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
         isApplying = true;

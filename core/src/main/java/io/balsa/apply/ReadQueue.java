@@ -67,15 +67,16 @@ public final class ReadQueue {
     }
 
     /**
-     * Returns the minimum capacity for a maximum length of queries. The capacity must be at least twice the length of the longest record. A
-     * record does not wrap around the end of the ring, so the padding before a record may be nearly as long as the record itself.
+     * Returns the smallest capacity that supports queries of up to {@code maxQueryLength} bytes. The capacity must be at least twice the
+     * length of the longest record. A record does not wrap around the end of the ring, so the padding before a record may be nearly as long
+     * as the record itself.
      *
      * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
      */
     public static int minCapacity(final int maxQueryLength) {
         if (maxQueryLength < 0 || maxQueryLength > (1 << 29) - 48) {
             throw new IllegalArgumentException(
-                    "maximum length of a query out of range: maxQueryLength=" + maxQueryLength);
+                    "the maximum query length is out of range: maxQueryLength=" + maxQueryLength);
         }
         return BitUtil.findNextPositivePowerOfTwo(2 * ReadRecord.alignedLength(maxQueryLength));
     }
@@ -191,8 +192,7 @@ public final class ReadQueue {
 
     /**
      * Rejects all queries that wait for entries after {@code index}. This is necessary if this node has lost the leader
-     * that confirmed these queries. The node may never find a new leader and get these entries, for example if it was
-     * removed from the cluster.
+     * that confirmed these queries. The node might never receive these entries, for example if it was removed from the cluster.
      *
      * @param index must not be lower than any index that the state machine may already have applied
      */
@@ -278,8 +278,8 @@ public final class ReadQueue {
     /**
      * Removes the current query, which {@link #next} has selected.
      *
-     * <p>This also releases the padding before the query, which must not be released earlier. The producer may still read the padding mark,
-     * in order to find the query and write its outcome.
+     * <p>This also releases the padding before the query. The padding must not be released earlier, because the producer may still need the
+     * padding mark to find the query and write its outcome.
      */
     public void remove() {
         head.setRelease(currentPosition + ReadRecord.alignedLength(length()));

@@ -34,7 +34,7 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the clock to the time in an entry, and expires at most one timer. This limit lets the node handle messages between two timers,
+     * Sets the clock to the time in an entry, and handles at most one expired timer. So the node can handle messages between two timers,
      * even if a million timers are due.
      *
      * @return true if no timer was due, so the entry is complete; otherwise this method must be called again with the same entry

@@ -37,7 +37,7 @@ final class ResponseBuffer implements ResponseWriter {
         length = 0;
     }
 
-    /** Returns the writable memory behind {@link #bytes}, after growing it to the given length if necessary. */
+    /** Returns the same buffer as {@link #bytes}. First grows that buffer to the given length if necessary. */
     MutableDirectBuffer room(final int bytes) {
         if (bytes > memory.capacity()) {
             memory.wrap(StateMemory.collected(bytes, BitUtil.CACHE_LINE_LENGTH));

@@ -35,8 +35,8 @@ final class Session {
     /** Highest applied sequence number. No reply is stored for a higher sequence number. */
     private long newestSequence;
     /**
-     * Ids of the replies. The array index is the low bits of the sequence number. The array has at least {@code window}
-     * elements, so each sequence number of a window has its own element.
+     * Ids of the replies. The low bits of a sequence number are its index in this array. The array has at least {@code window} elements, so
+     * each sequence number of a window has its own element.
      */
     private int[] replies = new int[0];
 

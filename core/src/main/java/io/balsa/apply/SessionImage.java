@@ -114,8 +114,8 @@ final class SessionImage implements AutoCloseable {
     }
 
     /**
-     * Releases the memory. Without this call, the garbage collector would release the memory, but only much later if
-     * the process allocates little.
+     * Releases the memory. Without this call, the garbage collector would release the memory. That can take a long time if the process
+     * allocates little.
      */
     @Override
     public void close() {

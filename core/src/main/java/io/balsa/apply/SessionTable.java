@@ -40,7 +40,7 @@ public final class SessionTable {
      * value.
      */
     public static final int MAX_RESPONSE_BYTES = 8 << 20;
-    /** Number of bytes that the table uses to store a short reply, one of up to a few dozen bytes. */
+    /** Number of bytes that the table uses to store a short reply (up to a few dozen bytes). */
     public static final int SHORT_REPLY_BYTES = ReplyStore.BLOCK_LENGTH;
 
     /** A listener is notified when a log entry opens or ends a session. Loading a snapshot causes no calls. */

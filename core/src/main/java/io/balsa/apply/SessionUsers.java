@@ -7,8 +7,8 @@ import java.util.function.LongFunction;
  * The users of sessions and connections.
  *
  * <p>The entry that opens a session may name an owner. The owner is the user name from the client's certificate, or the empty string if the
- * client has no user. Only connections with the same user may use a session that has an owner. If a session has no owner, any client may
- * use it, and the state machine gets no user name with its commands.
+ * client has no user. If a session has an owner, only connections of that user may use the session. If a session has no owner, any client
+ * may use it, and the state machine gets no user name with its commands.
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *

@@ -24,7 +24,7 @@ final class TimerQueue {
     private static final int LEVEL_BITS = 8;
     private static final int LEVELS = Long.SIZE / LEVEL_BITS;
     private static final int BUCKETS_PER_LEVEL = 2 << LEVEL_BITS;
-    /** Number of timer ids whose slots in {@code index} are prefetched into the CPU cache together. */
+    /** Maximum number of ids in one call of {@code index.prefetch}, which loads their timers into the CPU cache. */
     private static final int BATCH = 64;
 
     private final TimerBuckets buckets = new TimerBuckets(LEVELS * BUCKETS_PER_LEVEL);

@@ -23,7 +23,7 @@ final class WorkLimit {
     /** @param maxCount maximum number of entries or queries, at least 1 */
     WorkLimit(final int maxCount) {
         if (maxCount < 1) {
-            throw new IllegalArgumentException("apply batch must not be empty: batchLimit=" + maxCount);
+            throw new IllegalArgumentException("the batch limit must be at least 1: batchLimit=" + maxCount);
         }
         this.maxCount = maxCount;
     }

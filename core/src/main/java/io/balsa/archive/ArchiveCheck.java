@@ -173,7 +173,7 @@ public final class ArchiveCheck {
     private void noteOwner(final Path file, final ArchiveOwner found) {
         if (!owner.equals(NO_OWNER) && found.differsFrom(owner)) {
             throw new StorageException("the folder contains files of different logs: file=" + file + ", expected="
-                    + owner + ", found=" + found + "; move the files of one log away");
+                    + owner + ", found=" + found + "; keep the files of only one log in this folder");
         }
         owner = new ArchiveOwner(
                 found.clusterId(), found.origin() == 0 ? owner.origin() : found.origin(), found.stateMachine());

@@ -32,7 +32,7 @@ final class ArchiveFolder implements AutoCloseable {
 
     /**
      * Opens the folder, and creates it if necessary. Never creates the parent directory, which may be missing because its disk is not
-     * mounted. The archive would then fill another disk, perhaps the disk of the log.
+     * mounted. Creating it would put the archive on another disk, perhaps the disk of the log.
      */
     ArchiveFolder(final Disk disk, final ArchiveConfig config) throws IOException {
         if (!disk.isDirectory(config.directory())) {
@@ -140,7 +140,7 @@ final class ArchiveFolder implements AutoCloseable {
         return last == null ? baseIndex() : last.head().lastIndex();
     }
 
-    /** Returns the length of the files with entries after the newest snapshot, in bytes. */
+    /** Returns the total length in bytes of the entry files that end after the index of the newest snapshot. */
     long bytesAfterBase() {
         final long baseIndex = baseIndex();
         return entries.values().stream()
@@ -174,8 +174,8 @@ final class ArchiveFolder implements AutoCloseable {
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
-            // Do not start a copy that cannot fit: it would use up the space that entries and the archives of other
-            // nodes need.
+            // Do not start a copy that cannot fit: it would use up the space that is needed for new entries, and for
+            // other nodes' archives.
             throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
                     + ", free bytes=" + freeBytes + "; make room on that disk, or lower archive.bytes");
         }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastIndex index of the last entry
  * @param lastTerm term of the last entry
  * @param untilMs the span has all entries that were committed before this time; 0 if not known
- * @param firstClockMs the time stored in the span's first entry that sets the cluster's clock, or {@link Long#MAX_VALUE} if there is none
+ * @param firstClockMs the time in the span's first time entry (an entry that sets the cluster's clock), or {@link Long#MAX_VALUE} if there
+ *     is none
  */
 public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long untilMs, long firstClockMs) {
     /**

@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the archive of a running node. Each call of {@link #doWork} brings the archive up to date.
+ * Writes the archive of a running node. Each call of {@link #doWork} brings the archive up to date.
  *
  * <p>Threading: one thread. The thread must have no other work, because the disk may block it for an unlimited time. Any thread may call
  * {@link #failure}, {@link #lagNs}, {@link #bytes} and {@link #cancelSnapshots}.
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Archiver implements AutoCloseable {
     /** Time between two calls of {@link #doWork}. */
     public static final long INTERVAL_NS = 100_000_000L;
-    /** Time between two checks of the folder, and between two attempts after a failure. */
+    /** Time between two checks of the folder. It is also the delay before a retry after a failure. */
     static final long SURVEY_NS = 1_000_000_000L;
     /** Time between two attempts to copy a snapshot. */
     static final long SNAPSHOT_RETRY_NS = 10_000_000_000L;
@@ -106,7 +106,10 @@ public final class Archiver implements AutoCloseable {
         nextCopyNs = clock.nanoTime() + INTERVAL_NS;
     }
 
-    /** Copies the newest snapshot if the log lacks the archive's next entry, or if too many bytes follow the last archived snapshot. */
+    /**
+     * Copies the newest snapshot if the log no longer has the entry that the archive needs next. Also copies it if the entries after the
+     * last archived snapshot use too many bytes.
+     */
     private void copySnapshot(final OpenArchive archive) throws IOException {
         final ArchiveFolder folder = archive.folder();
         final SnapshotFile snapshot = node.newestSnapshot();

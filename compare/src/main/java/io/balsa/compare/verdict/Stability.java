@@ -37,7 +37,7 @@ final class Stability {
     }
 
     /**
-     * Returns the reasons why these forks allow no verdict; empty if there are none. This variant is for arms that did not run in turns.
+     * Returns the reasons why these forks allow no verdict; empty if there are none. This variant is for forks that did not run in pairs.
      */
     static List<String> defects(final List<ForkRecord> armA, final List<ForkRecord> armB, final double margin) {
         return defects(

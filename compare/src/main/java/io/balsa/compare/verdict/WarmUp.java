@@ -11,7 +11,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * iterations. The classification follows Barrett et al. 2017, "Virtual machine warmup blows hot and cold".
  *
  * @param kind type of the warm-up
- * @param settledAt index of the first iteration with the final level; counted from the first unmeasured iteration
+ * @param settledAt index of the first iteration with the final level; the count includes the warm-up iterations
  */
 public record WarmUp(Kind kind, int settledAt) {
     /** Speeds that differ by less than about two percent count as equal. */

@@ -24,16 +24,16 @@
  * See Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation", and Kalibera and Jones 2013, "Rigorous
  * benchmarking in reasonable time".
  *
- * <p>Two forks, one of each arm, run at the same time, and their iterations take turns in random order. They form a pair
- * ({@link io.balsa.compare.verdict.ForkPairs}). Each pair gives one number, the logarithm of the ratio of their times. On a shared machine,
- * other processes, heat and drift change the times far more than a typical regression. But these disturbances affect both forks of a pair.
- * The remaining noise is equally likely to slow down either arm, because the order is random. So with identical code, the logarithm is
- * positive or negative with equal probability. {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses
- * ranks, a single extreme fork has little influence. No fork is removed; outliers are only labelled
+ * <p>Two forks, one of each arm, form a pair ({@link io.balsa.compare.verdict.ForkPairs}). Both JVMs stay alive and take turns: they run
+ * their iterations one at a time, in random order. Each pair gives one number, the logarithm of the ratio of its two times. On a shared
+ * machine, other processes, heat and drift change the times far more than a typical regression does. But these disturbances affect both
+ * forks of a pair. The remaining noise is equally likely to slow down either arm, because the order is random. So with identical code, the
+ * logarithm is positive or negative with equal probability. {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because
+ * it uses ranks, a single extreme fork has little influence. No fork is removed; outliers are only labelled
  * ({@link io.balsa.compare.verdict.Outliers}).
  *
- * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
- * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
+ * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms keep the
+ * processor busy, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
  * margins. The comparison also counts how often threads sleep, but does not measure how long they sleep
  * ({@link io.balsa.compare.verdict.Sleeps}).
