@@ -14,8 +14,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause is a state machine
- * that is not deterministic.
+ * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause of a difference
+ * is a state machine that is not deterministic.
  *
  * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and each node sends its newest hash to the others. If a node has
  * not reached the index of a received hash yet, it compares the hash later. To prevent false reports, it compares only under these

@@ -35,7 +35,7 @@ final class StateProof {
     private long askedAtNs;
     /** Index that must be applied before the next proof is valid, {@link #NONE} if it is not known yet. */
     private long awaitedIndex = NONE;
-    /** Whether the current leader has not confirmed reads for a long time. */
+    /** True if the current leader has confirmed no reads for a long time. */
     private boolean isOverdue;
 
     StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply) {

@@ -14,8 +14,9 @@ import org.agrona.concurrent.NanoClock;
  */
 final class StateWork {
     /**
-     * The time limit for one batch is a tick divided by this number. A cycle has four batches: entries, queries, local queries and events.
-     * Each batch may take twice its limit, because the clock is not read after each item. So the four batches together fit into one tick.
+     * The time limit for one batch is the duration of a tick divided by this number. A cycle has four batches: entries, queries, local
+     * queries and events. A batch can take up to twice its limit, because the clock is not read after each item. Even then, the four
+     * batches fit into one tick, because 4 * 2 = 8.
      */
     private static final int LIMITS_PER_CYCLE = 8;
 

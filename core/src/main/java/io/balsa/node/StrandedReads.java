@@ -31,7 +31,8 @@ final class StrandedReads {
     /**
      * Handles a tick.
      *
-     * @param lastIndex last index of the log; if the log has had no room for an append, reads that wait for a higher index are rejected
+     * @param lastIndex last index of the log. Reads that wait for a higher index are rejected if the log has had no room for new entries
+     *     since the previous tick
      */
     void tick(final long lastIndex) {
         final long count = counters.get(NetworkCounter.APPENDS_WITHOUT_ROOM);

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * A membership change that waits until its new voters have the whole log. An existing voter may also lack the log, for example after it has
- * lost its disk. The change then waits for that voter too, if a majority needs it.
+ * lost its disk. The change then waits for that voter too, if the voter is needed for a majority.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
  * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it cannot become leader again,
@@ -44,8 +44,8 @@ final class VoterAdmission {
 
     private int admittedVoters;
     /**
-     * New voters are admitted one after the other; the "next voter" is the one that is being admitted now. This field is the number of
-     * membership entries that the next voter has acknowledged.
+     * Number of membership entries that the "next voter" has acknowledged. New voters are admitted one at a time, and the next voter is the
+     * one that is being admitted now.
      */
     private int acknowledgedEntries;
     /** Index of the entry whose acknowledgement this change waits for, 0 for none. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A witness joins as a learner, like any node. While it is a learner, it may get entries that the leader then loses in a crash. The
  * witness would then reject all candidates, because its log is longer than their logs. So a witness is added only if the <em>full</em>
- * voters, which store the data, are a majority without the witness.
+ * voters alone form a majority. Full voters are the voters that store the data.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -101,7 +101,7 @@ final class ZoneRule {
         ignoreZones();
     }
 
-    /** Ends {@link #suspendForFirstCommit} when it is no longer needed. Called before each drain of the core. */
+    /** Ends {@link #suspendForFirstCommit} when it is no longer needed. Called each time before the node reads the core's outputs. */
     void noteCommits() {
         if (startingTerm != 0
                 && (raft.term() != startingTerm || raft.status().termAt(raft.commitIndex()) == startingTerm)) {

@@ -2,8 +2,8 @@
  * Builds a node from its parts and runs them in a loop, the duty cycle.
  *
  * <p>{@link io.balsa.node.RaftNode} builds a node from its {@link io.balsa.node.NodeConfig} and a state machine. {@code ConsensusAgent}
- * contains the duty cycle. Each cycle reads the inputs from peers, clients, the disk and the clock, and then drains the consensus core
- * once. {@code OutputRouter} passes each output to the part that executes it.
+ * contains the duty cycle. Each cycle reads the inputs from peers, clients, the disk and the clock, and then reads (<em>drains</em>) the
+ * outputs of the consensus core once. {@code OutputRouter} passes each output to the part that executes it.
  *
  * <p>A node accesses disk, clock, random numbers, peers and clients only through its {@link io.balsa.node.Environment}. By default, it uses
  * the real disk, clock and network of the machine. {@code AdminRequests} handles operator requests to change the members or the leader.
@@ -38,14 +38,15 @@
  * <p>{@code io.balsa.node.snapshot} takes, transfers and installs snapshots. A node may be elected while it loads a snapshot. It then
  * accepts no commands, and transfers leadership to another node as soon as possible ({@code ImpairedLeader}).
  *
- * <p>A snapshot is also a backup, and {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from it. With an {@code archive.dir},
- * {@code NodeArchive} keeps a copy of the log. {@code io.balsa.backup} creates backups from such an archive, or from data directories.
+ * <p>A snapshot is also a backup, and {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from it. If {@code archive.dir}
+ * is set, {@code NodeArchive} keeps a copy of the log. {@code io.balsa.backup} creates backups from such an archive, or from data
+ * directories.
  *
  * <h2>Full disk</h2>
  *
  * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. New log
  * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}). When the disk is full, {@code SnapshotKeeper}
- * deletes the entries and snapshots that the node can do without.
+ * deletes the entries and snapshots that the node does not strictly need.
  *
  * <p>The node allocates disk space before it needs it. If a leader has no space for the next log segment, it rejects writes but still
  * answers queries. It also asks another node, which may have space, to become leader. A follower without space discards new entries, and
@@ -62,8 +63,8 @@
  *
  * <p>The log decides which ids are members, and each node decides its own address. A node <em>announces</em> its address, because the
  * settings of the others may not contain it. The members forward all announcements to each other ({@code AddressExchange}). They keep the
- * newest announcement of each node ({@code AddressBook}), and store it on disk ({@code AddressFile}). A node without a connection
- * <em>introduces</em> itself: it connects briefly, only to send its announcement. {@code Newcomers} gives a new node its id.
+ * newest announcement of each node ({@code AddressBook}), and store it on disk ({@code AddressFile}). A node <em>introduces</em> itself to
+ * each peer that is not connected: it connects briefly, only to send its announcement. {@code Newcomers} gives a new node its id.
  *
  * <h2>Witnesses</h2>
  *
@@ -71,8 +72,8 @@
  *
  * <ul>
  *   <li>In the first message on each connection, it reports that it is a witness. {@code WitnessEntries} in {@code io.balsa.network} then
- *       removes the payloads from the entries for this node.
- *   <li>It runs a {@link io.balsa.apply.WitnessMachine}, and {@code ClientRequests} rejects all reads.
+ *       removes the payloads from the entries that are sent to the witness.
+ *   <li>The witness runs a {@link io.balsa.apply.WitnessMachine}, and {@code ClientRequests} rejects all reads.
  *   <li>Its snapshots contain only the head, which describes the snapshot. The witness takes snapshots as usual. If the leader offers a
  *       snapshot, {@code SnapshotTransfer} requests only the head.
  *   <li>Its directory, its snapshots and its entries are each marked, so that no full node or tool mistakes them for real data.
@@ -92,7 +93,8 @@
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
- *       members were added later: nodes with emptied disks can then be a majority of the initial members, and could start a new log.
+ *       members were added after the cluster was created. Nodes with emptied disks can then be a majority of the initial members, and could
+ *       start a new log.
  * </ul>
  *
  * <h2>Two logs of one cluster</h2>
@@ -110,9 +112,9 @@
  *       result is the same as with an old copy.
  *   <li>A node uses an older version of the peer protocol. While such nodes run, nodes with different logs may follow the same leader, and
  *       their data may then differ.
- *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If
- *       the first entries are already deleted, or if disks are full, the leader adds the origin later: when all members are connected,
- *       support origins and have disk space.
+ *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If the
+ *       first entries are already deleted, or if disks are full, the leader adds the origin later. It waits until all members are
+ *       connected, support origins and have disk space.
  *   <li>A client learns the origin only when it connects to a leader. If the log had no origin at that time, the client has learned none.
  *       The client then keeps its session even after all nodes were emptied. If a client has learned an origin and a new leader reports a
  *       different one, the client opens a new session.

@@ -23,7 +23,7 @@ final class BandwidthBudget {
      */
     BandwidthBudget(final long bytesPerSecond, final long tickNs) {
         if (tickNs < 1) {
-            throw new IllegalArgumentException("tick out of range: tickNs=" + tickNs + ", min=1");
+            throw new IllegalArgumentException("time between ticks must be positive: tickNs=" + tickNs + ", min=1");
         }
         final double seconds = (double) tickNs / TimeUnit.SECONDS.toNanos(1);
         bytesPerTick = Math.max(1, (long) (bytesPerSecond * seconds));

@@ -23,7 +23,8 @@ import org.agrona.DirectBuffer;
  * The first record of a snapshot file. It describes the snapshot and the part of the log that the snapshot replaces.
  *
  * @param writer node that created the snapshot; other nodes can have copies
- * @param sequence one more than the number of the writer's previous snapshot, which may be a received one; 1 if it had none
+ * @param sequence sequence number of the writer's previous snapshot plus 1, or 1 if the writer had no snapshot. The previous snapshot may
+ *     have come from another node
  * @param index index of the last log entry that the snapshot includes; at least 1
  * @param term term of that entry; at least 1
  * @param membership membership at that entry
@@ -59,8 +60,8 @@ public record SnapshotHead(
     /** Checks the ranges. */
     public SnapshotHead {
         if (index < 1 || term < 1 || sequence < 1) {
-            throw new IllegalArgumentException("snapshot of an empty log: index=" + index + ", term=" + term
-                    + ", sequence=" + sequence + ", min=1");
+            throw new IllegalArgumentException("index, term and sequence must be positive: index=" + index
+                    + ", term=" + term + ", sequence=" + sequence + ", min=1");
         }
         if (!SnapshotConfig.isChunkLength(chunkLength)) {
             throw new IllegalArgumentException("chunk length out of range: chunkLength=" + chunkLength);

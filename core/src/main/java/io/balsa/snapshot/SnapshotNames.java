@@ -50,7 +50,8 @@ final class SnapshotNames {
         if (!nameOf(file.path()).equals(name(head.index(), head.term()) + SNAPSHOT)) {
             throw new StorageException(
                     "the snapshot's file name does not match its content: file=" + file.path() + ", found index="
-                            + head.index() + ", term=" + head.term() + "; restore the original file with this name");
+                            + head.index() + ", term=" + head.term()
+                            + "; restore the file that originally had this name");
         }
     }
 }

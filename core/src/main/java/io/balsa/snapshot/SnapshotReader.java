@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a snapshot. It returns either the state from start to end, or single parts by number. All returned bytes were checked.
  *
- * <p>The caller has read the whole state when {@link #remaining} is 0. When it reads the last chunk, the reader also verifies the combined
- * checksum of all parts, which proves that all parts belong to the same file.
+ * <p>The caller has read the whole state when {@link #remaining} is 0. At the last chunk, the reader also verifies the combined checksum of
+ * all parts. This check proves that all parts belong to the same file.
  *
  * <p>The reader does not map the file into memory. A mapping is limited to 2 GiB, and it has no advantage for bytes that are read only
  * once.

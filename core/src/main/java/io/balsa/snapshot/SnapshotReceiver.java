@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  * Builds a snapshot from parts that other nodes send. Adds the parts in order, and publishes the snapshot after the last part.
  *
  * <p>The caller requests a few parts at a time from a node that has the file, starting with {@link #wantedPart}. If no parts arrive, it
- * requests them again. The receiver accepts only the next missing part, and ignores all others. So parts may be
- * lost, repeated or late, or come from several nodes.
+ * requests them again. The receiver accepts only the next missing part, and ignores all others. So it does no harm if parts are lost,
+ * repeated or late, or come from several nodes.
  *
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
  * <p>At most two such files are kept. A partial file is deleted when another transfer completes, or when the node has a newer snapshot.
- * {@link #longestBegun} deletes the files of snapshots below a given index. When a third snapshot begins, the shorter of the two existing
- * files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received and checked
- * bytes, not for the length that the sender announces.
+ * {@link #longestBegun} deletes the files of snapshots below a given index. When the transfer of a third snapshot begins, the shorter of
+ * the two existing files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received
+ * and checked bytes, not for the length that the sender announces.
  *
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
@@ -316,7 +316,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the other files. Otherwise a node
+     * Deletes all partial files except two: the file of the transfer that begins now, and the longest of the other files. Otherwise a node
      * that is too slow to receive any snapshot would keep a file for each snapshot.
      *
      * <p>The longest file is kept even if no member has its snapshot any more. Keeping two files lets the node switch between two

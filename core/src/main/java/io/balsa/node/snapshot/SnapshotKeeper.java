@@ -19,12 +19,13 @@ import io.balsa.statemachine.StateMemory;
 /**
  * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
  *
- * <p>A snapshot is taken after a number of applied entries. The members take their snapshots at different indexes. So the members of a
- * quorum, or members that share a machine or a disk, do not all write at the same time.
+ * <p>A snapshot is taken after a number of applied entries. The members take their snapshots at different indexes. So they do not all write
+ * at the same time. This matters for the members of a quorum, and for members that share a machine or a disk.
  *
  * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
- * (dissertation, 5.1.2). A starting node reads the snapshot and the log. This rule keeps the log short enough for a fast start, without
- * writing snapshots all the time. If the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
+ * (dissertation, 5.1.2). A node reads its log at each start, so the configured limit keeps the start fast. The comparison with the last
+ * snapshot keeps the node from writing snapshots all the time. If the disk has little free space, a snapshot is taken even earlier
+ * ({@link SnapshotSpace}).
  *
  * <p>The node keeps all log entries after the oldest snapshot, so that each snapshot can be used. It also keeps some entries before the
  * oldest snapshot. So a follower that was disconnected for a short time needs no snapshot. While a follower receives a snapshot, all later
@@ -36,7 +37,7 @@ import io.balsa.statemachine.StateMemory;
  *
  * <p>If the disk has no room for a snapshot, the node deletes entries and older snapshots in the same way. It also deletes the empty files
  * that the log keeps for reuse. If the node's own snapshot did not fit, the node then tries once more to write it. If a received snapshot
- * did not fit, the node takes a snapshot of its own. The node can then delete more entries before the leader offers its snapshot again.
+ * did not fit, the node takes a snapshot of its own. The node can then delete more entries before the leader repeats its offer.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -365,7 +366,7 @@ final class SnapshotKeeper {
             return Installation.LATER;
         }
         if (origin.differsFromSnapshotAt(index) && !tryRemoveEntriesFrom(index)) {
-            return refuse(index, "the log comes from another start of the cluster, and no leader is known");
+            return refuse(index, "the snapshot belongs to a different log, and this node knows no leader");
         }
         final boolean inLog = index <= raft.lastIndex()
                 && index >= raft.status().baseIndex()

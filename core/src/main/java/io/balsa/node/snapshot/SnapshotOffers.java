@@ -6,11 +6,11 @@ import java.util.List;
 
 /**
  * The offers of snapshots that this node has not answered yet, at most one per leader. While a leader waits for the answer, it sends no
- * entries to this node. It keeps the log entries that this node will need.
+ * entries to this node. The leader also keeps the log entries that this node will need.
  *
- * <p>Each answer goes to the node that made the offer, even if this node now follows another leader of that term. This node may later
- * follow the first leader again. Without the answer, that leader would still be waiting. One term can have two leaders if a cluster was
- * started again with empty disks.
+ * <p>Each answer goes to the node that made the offer, even if this node now follows another leader of that term. One term can have two
+ * leaders if a cluster was started again with empty disks. This node may later follow the first leader again. Without the answer, that
+ * leader would still be waiting.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
  */

@@ -81,7 +81,7 @@ final class SnapshotReads implements Agent {
             final byte[] credentials) {
         final Request request = new Request(connectionId, correlationId, index, offset, credentials);
         if (!requests.offer(request)) {
-            return isSent(refusal(request, "too many clients read snapshots of this node; try again later"));
+            return isSent(refusal(request, "too many clients are reading snapshots from this node; try again later"));
         }
         wakeReader.run();
         return true;

@@ -12,12 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
  *
- * <p>So each request waits like a linearizable read (dissertation, 6.4), because the commit index of this node may be too low. For example,
- * another node may have become leader without this node noticing, or this node may be a new leader that has not committed an entry yet. A
+ * <p>The commit index of this node may be too low for that. For example, another node may have become leader without this node noticing. Or
+ * this node may be a new leader that has not committed an entry yet. So each request waits like a linearizable read (dissertation, 6.4). A
  * follower asks its leader to confirm the read. After the read is confirmed and its index is applied, the client gets the applied index,
  * and the node takes a snapshot. The client can then request parts of the file, which {@link SnapshotReads} reads.
  *
- * <p>A snapshot contains the whole state. So the state machine decides who may get it, see {@link AdministratorCheck}.
+ * <p>A snapshot contains the whole state. So the state machine decides which clients may get a snapshot; see {@link AdministratorCheck}.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  *       may always create its second file, because a log with one file cannot be compacted.
  * </ul>
  *
- * <p>Space is reserved only if the disk has had room for a second snapshot at some time since the last snapshot. The second snapshot is
- * assumed to be as long as the last one. The space of the log entries before the last snapshot counts as free, because the node deletes
- * them if necessary.
+ * <p>Space is reserved only if the disk has had room for one more snapshot at some time since the last snapshot was taken. This check
+ * assumes that both snapshots have the same length. It counts the space of the log entries before the last snapshot as free, because the
+ * node deletes them if necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
  * methods.

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the leader's log still has all entries after that snapshot.
  *
  * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
- * offers a snapshot again. The node waits equally long if it has the snapshot but could not install it.
+ * offers a snapshot again. The node waits the same number of ticks if it has the snapshot but could not install it.
  *
  * <p>A witness requests only the first part of a file, which is the head of the snapshot. It never tells other nodes about its own
  * snapshots.
@@ -283,7 +283,7 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Returns whether a snapshot is damaged. If so, withdraws it from the store, and this node must receive it again. */
+    /** Returns whether a snapshot is damaged. If so, withdraws it from the store. This node must then receive the snapshot again. */
     private boolean isWithdrawn(final SnapshotFile newest) {
         final StorageException damage = store.withdrawIfDamaged(newest);
         if (damage != null) {
