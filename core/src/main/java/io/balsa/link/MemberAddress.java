@@ -25,8 +25,8 @@ public record MemberAddress(String host, int port) {
             Pattern.compile("(?=(\\d+\\.){3}\\d+:)(\\d+\\.)*(25[6-9]|2[6-9]\\d|[3-9]\\d\\d|\\d{4,})[.:].*");
 
     /**
-     * Matches each host that Java accepts without a DNS lookup. This is either four numbers up to 255, or a text with a colon that starts
-     * like an IPv6 address. For example, 10.0.0.256 does not match, because Java treats it as a host name.
+     * Matches each host that Java accepts without a DNS lookup. Such a host is either four numbers up to 255, or a text that starts like an
+     * IPv6 address and contains a colon. For example, 10.0.0.256 does not match, because Java treats it as a host name.
      */
     private static final Pattern NUMERIC;
 

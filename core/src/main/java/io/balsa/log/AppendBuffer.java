@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   memory            0 ....................................................... capacity
  * </pre>
  *
- * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A thread that
- * syncs the log, or reads it with a cursor, writes all waiting frames with one call. If the memory is full, the appender writes the frames
+ * <p>Normally, the appender only copies frames into this memory, so it does not wait for the file system. A thread that syncs the log, or
+ * reads it with a cursor, writes all waiting frames to the file with one call. If the memory is full, the appender writes the frames
  * itself.
  *
  * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.

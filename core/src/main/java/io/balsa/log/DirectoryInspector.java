@@ -70,7 +70,7 @@ public final class DirectoryInspector {
             slots = HardStateFile.inspect(disk, DataDirectory.hardStateOf(directory), identity);
             if (slots.stream().allMatch(slot -> slot == null)) {
                 hardStateDamage = "hard state is damaged: file=" + DataDirectory.hardStateOf(directory)
-                        + ", expected=a term and a vote, found=two slots that fail their checksums; replace this node";
+                        + ", expected=a term and a vote, found=wrong checksums in both slots; replace this node";
             }
         } catch (final StorageException e) {
             hardStateDamage = e.getMessage();

@@ -75,7 +75,7 @@ public final class EntryRun {
         return index == firstIndex() - 1 ? index == 0 || term == previousTerm : term != 0 && term == termAt(index);
     }
 
-    /** Returns whether this range of entries begins inside {@code earlier} or right after it, and belongs to the same log. */
+    /** Returns whether this run begins inside {@code earlier} or right after it, and belongs to the same log. */
     public boolean continues(final EntryRun earlier) {
         final long first = firstIndex();
         return earlier.firstIndex() < first

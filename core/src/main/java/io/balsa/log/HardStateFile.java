@@ -86,7 +86,7 @@ public final class HardStateFile implements AutoCloseable {
             found |= readSlot(slot);
         }
         if (!found) {
-            throw Damage.at(file.path(), 0, "a term and a vote", "two slots that fail their checksums");
+            throw Damage.at(file.path(), 0, "a term and a vote", "wrong checksums in both slots");
         }
         // Write both slots again. This replaces a damaged or older slot. It also makes the state durable: so far, the
         // state may be only in the page cache.

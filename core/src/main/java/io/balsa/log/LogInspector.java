@@ -254,7 +254,7 @@ public final class LogInspector {
         try (SalvagedFile opened = new SalvagedFile(disk.openToRead(file))) {
             final long length = opened.size();
             if (length < LogConfig.MIN_SEGMENT_BYTES || length > LogConfig.MAX_SEGMENT_BYTES) {
-                report(file, sequence, State.FULL, length, "a segment of its full length", length + " bytes", 0);
+                report(file, sequence, State.FULL, length, "a complete segment file", length + " bytes", 0);
                 return;
             }
             final DirectBuffer buffer = image.read(opened, (int) length);
@@ -289,7 +289,7 @@ public final class LogInspector {
         final FoundDamage known = report.damage();
         if (offset != SalvagedFile.NOWHERE && (known == null || known.repairable())) {
             final long from = known == null ? offset : Math.min(offset, known.offset());
-            final String found = "an error at offset " + offset;
+            final String found = "a read error at offset " + offset;
             reports.set(
                     reports.size() - 1,
                     report.as(report.state(), new FoundDamage(from, "bytes that the disk can read", found, true)));
@@ -334,7 +334,7 @@ public final class LogInspector {
     private void inspectSpare(final Path file, final long sequence, final DirectBuffer buffer) {
         final int dataEnd = TornTail.endOfData(buffer, 0);
         if (dataEnd > 0) {
-            final String found = "zeroes, but data up to offset " + dataEnd;
+            final String found = "an all-zero header, followed by data up to offset " + dataEnd;
             report(file, sequence, State.SPARE, buffer.capacity(), "a segment header", found, 0);
             return;
         }
@@ -387,9 +387,9 @@ public final class LogInspector {
     }
 
     /**
-     * Finds the first segment of the log. A segment after a gap can be the first one if the newest snapshot contains all earlier entries.
-     * Such a gap has three possible causes: a snapshot replaced the log, files were being prepared for reuse, or old entries are damaged.
-     * Without a manifest and without such a segment, the log begins with the first segment that has a header.
+     * Finds the log's first segment. If entries are missing (a gap) but the newest snapshot covers them, the log begins after the gap.
+     * A gap has three possible causes: a snapshot replaced the log, files were being prepared for reuse, or old entries are damaged.
+     * If the manifest is lost and the snapshot covers no gap, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
         final long previousIndex = header.firstIndex() - 1;
@@ -492,7 +492,7 @@ public final class LogInspector {
             final SegmentReport report = reports.get(i);
             if (manifestDamage == null && !cut && report.firstIndex() > 0 && report.sequence() > lastSegment) {
                 final FoundDamage damage =
-                        new FoundDamage(0, "no entries in a segment that the manifest does not list", "entries", true);
+                        new FoundDamage(0, "no entries (the manifest does not list this segment)", "entries", true);
                 reports.set(i, report.as(report.state(), damage));
             }
         }

@@ -20,7 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manifest of the log, in the file {@code marker}. It records which segments belong to the log and how many entries are known to be durable.
+ * The manifest of the log, in the file {@code marker}. It records which segments belong to the log and how many entries are known to be
+ * durable.
  *
  * <p>The manifest stores three facts that are not in the segments themselves:
  *
@@ -168,7 +169,7 @@ final class LogManifest implements AutoCloseable {
         // Zero the buffer once. Later writes set only the fields, so all other bytes stay zero.
         record.clear();
         if (sequence == 0) {
-            throw Damage.at(file.path(), 0, "a valid log manifest", "two slots that fail their checksums");
+            throw Damage.at(file.path(), 0, "a valid log manifest", "wrong checksums in both slots");
         }
         storedIndex = durableIndex;
         storedFirstSegment = firstSegment;

@@ -31,8 +31,8 @@ public final class LogOrigin {
     private Origin origin;
     private boolean isCommitted;
     /**
-     * The content of the origin's own file, outside the log. While the log's own origin is not committed, the file has the origin of the
-     * snapshot that will replace the log.
+     * The content of the origin's own file, outside the log. If the log's origin is not committed, this file may instead hold the origin
+     * of a snapshot that will replace the log.
      */
     private OriginMark mark;
 
@@ -222,9 +222,9 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether this node's entry at an index belongs to a different log than a received snapshot, according to their origins. That
-     * entry may still have the same term as the snapshot, if the cluster was started twice. If the origins differ, the entries of this
-     * log must never be applied on top of the snapshot.
+     * Returns whether this node's entry at {@code index} and a received snapshot have different origins. If so, they belong to different
+     * logs, and the entries of this log must never be applied on top of the snapshot. Comparing terms is not enough, because two
+     * unrelated logs can have the same term at the same index.
      */
     public boolean differsFromSnapshotAt(final long index) {
         return mark.isAwaited() && isOtherThanAwaited(origin) && origin.index() <= index;

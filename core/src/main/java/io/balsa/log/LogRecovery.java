@@ -191,7 +191,7 @@ final class LogRecovery {
         try (DiskFile file = disk.open(path)) {
             final long length = file.size();
             if (length < LogConfig.MIN_SEGMENT_BYTES || length > LogConfig.MAX_SEGMENT_BYTES) {
-                throw Damage.at(path, length, "a segment of its full length", "the end of the file");
+                throw Damage.at(path, length, "a complete segment file", "the end of the file");
             }
             return read(file, (int) length);
         }
@@ -239,7 +239,7 @@ final class LogRecovery {
             throw Damage.at(
                     segment.path(),
                     SegmentLayout.HEADER_OFFSET,
-                    "no entries in a segment that the manifest does not list",
+                    "no entries (the manifest does not list this segment)",
                     "entries");
         }
         if (!segments.isEmpty()) {
@@ -277,7 +277,10 @@ final class LogRecovery {
         final int end = TornTail.endOfData(bytes, 0);
         if (end > 0) {
             throw Damage.at(
-                    path, SegmentLayout.HEADER_OFFSET, "a segment header", "zeroes, but data up to offset " + end);
+                    path,
+                    SegmentLayout.HEADER_OFFSET,
+                    "a segment header",
+                    "an all-zero header, followed by data up to offset " + end);
         }
     }
 

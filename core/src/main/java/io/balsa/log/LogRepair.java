@@ -206,8 +206,8 @@ public final class LogRepair {
     /** Returns the highest index that the node may have acknowledged, according to the manifest and the entries. */
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
-        // Track the highest index that a segment can contain. A higher index comes from a payload that only looks like
-        // a frame. If the manifest is damaged, there is no such bound at first.
+        // Track the highest index that a segment can contain. A frame with a higher index is not a real entry, but
+        // payload bytes that look like a frame. If the manifest is damaged, there is no such bound at first.
         long most = inspection.manifestDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
         for (final SegmentReport segment : inspection.segments()) {
             most = segment.firstIndex() > 0 ? segment.lastIndex() : most;

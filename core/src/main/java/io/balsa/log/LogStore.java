@@ -5,12 +5,14 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Stores the replicated log: appends at the end, reads anywhere, removes entries at either end.
+ * Stores the replicated log: entries are appended at the end, read at any index, and removed at either end.
  *
- * <p>Threading: one thread, the appender (the consensus duty cycle), appends, truncates and maps ranges. A second thread may call
- * {@link #force} and {@link #flush} at the same time, and a third thread may call {@link #prepare}. Each {@link LogCursor} belongs to one
- * thread and reads only committed entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges
- * are borrowed until the next call that appends, maps, truncates, compacts, resets or closes.
+ * <p>Threading: only one thread may append entries, truncate the log and call {@code map}. This thread is called the appender; in a node,
+ * it is the consensus thread. At the same time, a second thread may call {@link #force} and {@link #flush}, and a third thread may call
+ * {@link #prepare}. Each {@link LogCursor} belongs to one thread and reads only committed entries, which are never truncated.
+ *
+ * <p>Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until the next call that appends, maps, truncates,
+ * compacts, resets or closes.
  *
  * <p>Errors: if a write, sync or check fails, the store throws a {@link StorageException} with file, offset, expected and found value.
  * After a failed write or sync, it rejects all further work, because a later success would not prove what is on disk.
@@ -28,8 +30,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Returns the first index of the longest range that ends at {@code untilIndex} and fits into {@code bytes}. The size is counted in
-     * whole files. The file with {@code untilIndex} is always included.
+     * Returns the first index of the longest range of entries that ends at {@code untilIndex} and fits into {@code bytes}. Each file in the
+     * range counts with its full size. The file with {@code untilIndex} is always included.
      *
      * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
      */
@@ -76,8 +78,8 @@ public interface LogStore extends AutoCloseable {
     long compactPrefix(long firstIndexToKeep);
 
     /**
-     * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable; the log
-     * must end before that entry, or conflict with it.
+     * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable. Before
+     * the call, the log must either end before that entry, or have a different term at that index.
      *
      * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
      * disk has written the change. No cursor may be used meanwhile. Afterwards, call {@link LogCursor#seek} on each cursor before it reads
@@ -90,8 +92,8 @@ public interface LogStore extends AutoCloseable {
     void reset(long index, long term);
 
     /**
-     * Sets {@code range} to as many complete frames as are contiguous in memory, starting with {@code fromIndex}. Frames that are read from
-     * a file are verified.
+     * Sets {@code range} to the frames of consecutive entries, starting at {@code fromIndex}. The range is one contiguous block of memory,
+     * so it may end before it reaches {@code maxEntries} or {@code maxBytes}. Frames that are read from a file are verified.
      *
      * @param maxEntries maximum number of entries, at least 1
      * @param maxBytes limit for the range; the first frame is included even if it is larger

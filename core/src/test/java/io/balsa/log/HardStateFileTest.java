@@ -190,7 +190,7 @@ class HardStateFileTest {
                         "damaged",
                         FILE.toString(),
                         "expected=a term and a vote",
-                        "two slots that fail their checksums");
+                        "wrong checksums in both slots");
     }
 
     @Test

@@ -243,7 +243,7 @@ class LogManifestTest {
         assertThat(open(disk).firstSegment()).as("one slot is enough").isEqualTo(1);
         disk.damage(FILE, 4096 + 20, new byte[] {99});
 
-        assertThat(messageOf(() -> open(disk))).contains("damaged", FILE.toString(), "two slots that fail");
+        assertThat(messageOf(() -> open(disk))).contains("damaged", FILE.toString(), "wrong checksums in both slots");
         disk.delete(FILE);
         assertThat(messageOf(() -> open(disk))).contains("missing", FILE.toString());
     }

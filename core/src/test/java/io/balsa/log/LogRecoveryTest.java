@@ -365,7 +365,7 @@ class LogRecoveryTest {
         disk.damage(segment(2), 0, new byte[512]);
 
         assertThat(messageOf(() -> open(disk)))
-                .contains(segment(2).toString(), "expected=a segment header", "found=zeroes");
+                .contains(segment(2).toString(), "expected=a segment header", "found=an all-zero header");
     }
 
     @Test

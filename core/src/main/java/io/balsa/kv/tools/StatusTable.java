@@ -86,7 +86,7 @@ final class StatusTable {
         return lines;
     }
 
-    /** Returns the zones of the nodes that answer. They are shown only if a node has a zone, or if commits need two zones. */
+    /** Returns the zones of the nodes that answer. Zones are shown only if a node has a zone, or if commits need two zones. */
     private List<String> zones() {
         final List<StatusReport> reports =
                 rows.stream().map(Row::report).filter(Objects::nonNull).toList();
@@ -132,7 +132,7 @@ final class StatusTable {
                 "",
                 "The states of the nodes differ, although they have applied the same entries: last equal index="
                         + first.equalIndex() + ", first different index=" + first.differentIndex(),
-                "Number of members that each node differs from, by node: " + counts,
+                "For each node, the number of members with a different state: " + counts,
                 adviceOnDifferences(counts));
     }
 
@@ -209,9 +209,9 @@ final class StatusTable {
                 "",
                 "The logs of these nodes have " + nodes.size()
                         + " different origins, so the nodes reject each other: nodes by origin=" + nodes,
-                "To keep the data of a majority, first stop all other nodes, and then empty their directories.",
-                "To keep the data of a minority, put back the old directories of the majority, or restore a backup.",
-                "In that case, do not empty any directory: the nodes could then not elect a leader.");
+                "To keep the majority's data, first stop all nodes with another origin. Then empty their directories.",
+                "To keep a minority's data, do not empty any directory, because that could prevent leader elections.",
+                "Instead, put back the old directories of the majority, or restore a backup.");
     }
 
     /** Returns the index from which the lag of a node is measured. It is the maximum of the leader's last index and all commit indexes. */

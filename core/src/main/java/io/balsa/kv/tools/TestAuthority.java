@@ -154,8 +154,8 @@ public final class TestAuthority {
 
     private ClusterException failure(final Exception cause) {
         return new ClusterException(
-                "no test certificates: folder=" + folder + ", cause=" + cause
-                        + "; this needs the keytool of Java 17 or later, and a folder that can be written",
+                "cannot create test certificates: folder=" + folder + ", cause=" + cause
+                        + "; this needs the keytool of Java 17 or later, and a writable folder",
                 cause);
     }
 }

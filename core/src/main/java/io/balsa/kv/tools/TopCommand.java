@@ -88,7 +88,7 @@ final class TopCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** A node and its last two reports. Each call asks the node for a new report. */
+    /** A node and its last two reports. {@code call()} asks the node for a new report. */
     private static final class WatchedNode implements Callable<Void>, AutoCloseable {
         private final String address;
         private final StatusProbe probe;

@@ -73,7 +73,7 @@ final class TxnCommand implements Callable<Integer> {
         } catch (final KvException | ClientException e) {
             spec.commandLine()
                     .getErr()
-                    .println("the transaction was executed, but its values cannot be read: " + e.getMessage());
+                    .println("the transaction was executed, but its results cannot be read: " + e.getMessage());
             return false;
         }
     }

@@ -37,7 +37,9 @@ final class UsersCommand implements Callable<Integer> {
         try (KvClient client = store.connect()) {
             final KvRights rights = client.users().read().rights();
             out.println(
-                    rights.isEnabled() ? "each request needs a user" : "not enabled: every client may do everything");
+                    rights.isEnabled()
+                            ? "access control is enabled: each request needs a user"
+                            : "access control is not enabled: every client may do everything");
             rights.users().forEach((name, user) -> out.println("user " + name + "  roles " + user.roles()));
             rights.roles().forEach((name, permissions) -> {
                 if (permissions.isEmpty()) {
@@ -61,7 +63,7 @@ final class UsersCommand implements Callable<Integer> {
                             arity = "0..1",
                             interactive = true,
                             prompt = "Password: ",
-                            description = "The password. Without a value, the program asks for it.")
+                            description = "The password. If you omit the value, the program asks for it.")
                     final char @Nullable [] password,
             @Option(
                             names = "--no-password",
@@ -151,12 +153,12 @@ final class UsersCommand implements Callable<Integer> {
         return change(users -> users.putRole(name, permissions.toArray(KvRights.Permission[]::new)));
     }
 
-    @Command(description = "From now on, each request needs a user: give --user to all commands.")
+    @Command(description = "Enable access control. Afterwards, pass --user to every command.")
     int enable() {
         return change(KvUsers::enable);
     }
 
-    @Command(description = "From now on, every client may do everything.")
+    @Command(description = "Disable access control. Afterwards, every client may do everything.")
     int disable() {
         return change(KvUsers::disable);
     }

@@ -6,8 +6,8 @@ import java.util.Properties;
 /** Derives the settings of a witness from those of a full node. */
 final class WitnessSettings {
     /**
-     * Matches the settings that need the store's data: those of the archive and of etcd. A witness has no data, and refuses to start if it
-     * has these settings.
+     * Matches the settings that need the store's data: the archive settings and the etcd settings. A witness has no data, and refuses to
+     * start with these settings.
      */
     private static final String NEED_DATA = "archive\\.dir|etcd\\..*";
 

@@ -173,7 +173,7 @@ class StatusTableTest {
                 .endsWith(
                         "The states of the nodes differ, although they have applied the same entries: last equal"
                                 + " index=20000, first different index=30000",
-                        "Number of members that each node differs from, by node: {1=2, 2=1, 3=1}",
+                        "For each node, the number of members with a different state: {1=2, 2=1, 3=1}",
                         "Replace these nodes, because they differ from most others: nodes=[1]");
     }
 

@@ -292,7 +292,7 @@ class StoreCommandsTest {
             run("append", "a", half);
             assertThat(run("txn", "put", "b", "1", "get", "a", "put", "c", "1"))
                     .startsWith("3 ")
-                    .contains("the transaction was executed, but its values cannot be read")
+                    .contains("the transaction was executed, but its results cannot be read")
                     .doesNotContain("vvv");
 
             run("history", "--keep", "1M");
