@@ -107,7 +107,7 @@ final class ListenAddress {
                     config,
                     port,
                     "members on other machines cannot reach this node,"
-                            + " because its address in the members list means 'this machine' on every machine: host="
+                            + " because its address in the members list is a loopback or wildcard address: host="
                             + host
                             + "; choose an address that the other members can reach, and put it in the members list of"
                             + " every node. To listen on a different address, set bind");

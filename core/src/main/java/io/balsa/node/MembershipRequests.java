@@ -383,7 +383,8 @@ final class MembershipRequests {
      */
     void onStuck() {
         changes.removeIf(change -> forsake(
-                change.done(), "the other members store no entries: their disks may be full or a zone may be down"));
+                change.done(),
+                "the other members do not store new entries: their disks may be full or a zone may be down"));
     }
 
     void close() {

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 /**
  * Decides the id and the settings of a node that joins. The node is not running yet. It announces its address when it starts.
  *
- * <p>Two processes with the same id could vote twice in a term. So the leader must propose the new learner directly after
- * {@link #chooseId}. It must return the id only after this proposal is committed. The core accepts the proposal only if no other membership
- * change is pending.
+ * <p>Two nodes must never get the same id, because that id could then vote twice in a term. So the leader must propose the new learner
+ * directly after {@link #chooseId}. The leader must not return the id before this proposal is committed. The core accepts the proposal only
+ * if no other membership change is pending.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -277,7 +277,7 @@ public final class NodeConfig {
         }
         if (nodeId == 0) {
             throw new IllegalArgumentException(
-                    "setting missing: node.id; say which of the members this node is: members=" + members);
+                    "setting missing: node.id; set it to the id of one of the members: members=" + members);
         }
         if (member(nodeId) == null) {
             throw new IllegalArgumentException("this node is not among the members: node.id=" + nodeId + ", members="

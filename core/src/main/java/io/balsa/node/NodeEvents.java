@@ -200,9 +200,10 @@ final class NodeEvents {
                 System.Logger.Level.WARNING,
                 lacksZone
                         ? "node {0} is leader, but no second zone stores its entries: commitIndex={1}, lastIndex={2};"
-                                + " start the voters of another zone, or lift the rule with: cluster zones lift"
-                        : "node {0} is leader, but the other members store none of its entries; their disks may be full:"
-                                + " commitIndex={1}, lastIndex={2}",
+                                + " start the voters of another zone, or turn off the two-zone rule with:"
+                                + " cluster zones lift"
+                        : "node {0} is leader, but the other members do not store its new entries;"
+                                + " their disks may be full: commitIndex={1}, lastIndex={2}",
                 nodeId,
                 commitIndex,
                 lastIndex);
@@ -257,7 +258,7 @@ final class NodeEvents {
     static void notMonitored(final int nodeId, final IllegalStateException e) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} offers no metrics and health checks, but continues: {1}",
+                "node {0} continues without metrics and health checks: {1}",
                 nodeId,
                 e.getMessage());
     }

@@ -109,7 +109,7 @@ final class NodeMetrics {
                 traffic.queueTimes());
         times(
                 "balsa_commit_seconds",
-                "Time from processing a command on the leader until a majority of the members has stored it.",
+                "Time from when the leader starts to process a command until a majority of the voters has stored it.",
                 progress.commitTimes());
         times(
                 "balsa_apply_seconds",
@@ -184,7 +184,7 @@ final class NodeMetrics {
     private void addPeers(final NetworkCounters peers) {
         gauge(
                 "balsa_peer_connections",
-                "Open connections to other members. It is normally the number of other members.",
+                "Open connections to other members. Normally there is one connection to each of them.",
                 () -> peers.get(NetworkCounter.CONNECTIONS_OPENED) - peers.get(NetworkCounter.CONNECTIONS_LOST));
         counter(
                 "balsa_peer_connections_lost_total",

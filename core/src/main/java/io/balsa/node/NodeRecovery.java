@@ -97,7 +97,7 @@ final class NodeRecovery implements AutoCloseable {
                             config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
                     log.baseIndex());
             snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
-            // This origin is only for the check. It is not kept, because the snapshot may replace the log below.
+            // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
             discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
             peerIndexes = directory.openPeerIndexes();
             final NodeRecovery recovery = new NodeRecovery(config, directory, hardState, snapshots, log, peerIndexes);

@@ -22,9 +22,9 @@ public enum NodeSetting {
      */
     ZONE("zone", 0, 0, Integer.MAX_VALUE, "number of the data centre or rack of this node, 0 for none"),
     /**
-     * 1: the node votes and acknowledges entries, but stores no data and never leads. A witness can only be added to a running cluster, see
-     * {@link io.balsa.consensus.membership.MembershipChange.Operation#ADD_WITNESS}. The setting cannot change later. The node does not use
-     * its state machine, and redirects clients to the other nodes.
+     * 1: the node is a witness. It votes and acknowledges entries, but stores no data and never leads. A witness can only be added to a
+     * running cluster, see {@link io.balsa.consensus.membership.MembershipChange.Operation#ADD_WITNESS}. The setting cannot change later.
+     * A witness does not use its state machine, and redirects clients to the other nodes.
      */
     WITNESS("witness", 0, 0, 1, "1 for a node that votes but stores no data"),
     /** Log segments are created with this length. */
@@ -143,8 +143,8 @@ public enum NodeSetting {
             "sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds that one sync may take before a leader steps down"),
     /**
      * The nodes compare their states at log indexes that are multiples of this number. With a {@link StateMachine#quickHash}, they compare
-     * at every multiple. With a slow {@link StateMachine#stateHash}, they compare less often. The setting should be the same on all nodes.
-     * 0: the nodes never compare their states.
+     * at every multiple. With a slow {@link StateMachine#stateHash}, they skip some multiples. The setting should be the same on all
+     * nodes. 0: the nodes never compare their states.
      */
     STATE_COMPARE_ENTRIES(
             "state.compare.entries",
@@ -174,7 +174,7 @@ public enum NodeSetting {
             0,
             0,
             ProtocolVersions.SPOKEN.newest(),
-            "newest version of the peer protocol to use, 0 for the newest one"),
+            "newest version of the peer protocol to use, 0 for no limit"),
     /**
      * Newest command version that this node accepts. The cluster activates a version only if this setting allows it on every node, see
      * {@link StateMachine#commandVersion}. So with a low value, the nodes can still be downgraded to an older build. The setting does not
@@ -185,10 +185,10 @@ public enum NodeSetting {
             StateMachine.MAX_COMMAND_VERSION,
             0,
             StateMachine.MAX_COMMAND_VERSION,
-            "newest command version to activate"),
-    /** Size of the send queue for each peer; by default, enough for two messages within the limits of this node. It grows if needed. */
+            "newest command version that the cluster may activate"),
+    /** Size of the send queue for each peer. It grows if needed. The default fits two of the longest messages that this node can send. */
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
-    /** Size of the receive buffer for each peer; by default, enough for one message within the limits of this node. It grows if needed. */
+    /** Size of the receive buffer for each peer. It grows if needed. The default fits the longest message that this node can send. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes in the receive buffer for each peer"),
     /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
     NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 to turn off the warning about connections without TLS"),

@@ -10,8 +10,8 @@ import org.agrona.concurrent.Agent;
 /**
  * Stores the highest committed index that each other member has reported, also across restarts.
  *
- * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. The node could then vote for a
- * leader that lacks entries which the node had acknowledged. So the other members remember how far the node's log had reached, and
+ * <p>If the disk of a node was replaced by an older copy or emptied, the node cannot detect this by itself. The node could then vote for a
+ * candidate that lacks entries which the node had acknowledged. So the other members remember how far the node's log had reached, and
  * report that index to the node; see {@link PeerReports}.
  *
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the zone of the sender, see {@link Zones}
  *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and votes for
  *       no candidate whose log ends before that index: {@link Raft#onCommittedElsewhere}
- *   <li>the highest index that the receiver has ever reported to the sender. The receiver can then detect lost entries before any node asks
- *       for its vote: {@link Raft#onRecalled}
+ *   <li>the highest index that the receiver has ever reported to the sender. If the receiver has lost entries, it then learns of the loss
+ *       before any node asks for its vote: {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
@@ -103,8 +103,8 @@ final class PeerReports implements IndexReportHandler {
                 continue;
             }
             // Store the reported index if this node now has the same log as the peer. Compare with the origin (the
-            // log's random id) that the peer had at the time of its report. Its current origin is unknown while it is
-            // disconnected, and an unknown origin would match every origin.
+            // log's random id) that the peer had at the time of its report. The peer's current origin is unknown while
+            // the peer is disconnected, and an unknown origin would match every origin.
             if (peer.heardOrigin == origins.numberOf(nodeId)) {
                 remember(peer);
             }

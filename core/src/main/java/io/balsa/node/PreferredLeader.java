@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * {@link io.balsa.consensus.RaftConfig#priority}. With that option, a voter that cannot reach a majority could block the only candidate
  * that can win.
  *
- * <p>A node is ready when it has been connected for some time, and is up to date. It may be slightly behind the leader, because under load
+ * <p>A node is ready when it has been connected for some time, and is almost up to date. A small lag is allowed, because under load
  * all followers are slightly behind. Every node, even a follower, measures how long the preferred nodes have been connected. So after a
  * failure, the newly elected leader can transfer leadership almost at once.
  *

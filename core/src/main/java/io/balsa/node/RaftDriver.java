@@ -23,8 +23,8 @@ final class RaftDriver {
     }
 
     /**
-     * Handles a tick. A leader also runs the ticks that it missed, but one call runs at most one heartbeat interval. Without this, its
-     * heartbeats would be late when cycles are long, or after a pause.
+     * Handles a tick. A leader also runs the ticks that it missed. Otherwise its heartbeats would be late after a long cycle or a pause.
+     * One call runs at most the ticks of one heartbeat interval.
      */
     void tick(final long nowNs, final long missedTicks) {
         raft.onClock(nowNs);

@@ -268,7 +268,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Changes the members of the cluster. First start each new node with an {@linkplain NodeConfig.Builder#advertise advertised} address
-     * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
+     * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides an id and settings.
      *
      * <p>When the future is complete, a majority of the resulting voters knows that the change is committed. Nodes that are no longer
      * voters may then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. New voters
@@ -317,8 +317,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * It then stops the agents, makes the log durable, and closes ports and files. Further calls have no effect.
      *
      * <p>The method returns after all this is done. But it returns at once if one of the node's own threads calls it, because a thread
-     * cannot wait for its own end. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in
-     * this case. A call from inside {@link #doWork} also returns at once; the node is closed when {@code doWork} returns.
+     * cannot wait for its own end. This can happen in the state machine, or in a callback of a future. Another thread can then wait with
+     * {@link #awaitStop}. A call from inside {@link #doWork} also returns at once; the node closes when {@code doWork} returns.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. An interrupt does not end
      * the wait, and the caller's thread stays interrupted.

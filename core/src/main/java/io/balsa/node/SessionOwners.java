@@ -85,8 +85,8 @@ final class SessionOwners implements SessionGuard {
             return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
         }
         if (tls == TlsMode.OFF) {
-            // Without TLS, do not wait until the session's owner is known. This node gives no session an owner and
-            // cannot authenticate members, so the check would protect nothing.
+            // With TLS off, the sessions that this node opens have no owner, and the node cannot authenticate members.
+            // An owner check would protect nothing, so do not wait until the owner of this session is known.
             return Decision.YES;
         }
         return sessionId > log.lastIndex() && isGuess(sessionId) ? Decision.NO : Decision.LATER;

@@ -48,7 +48,7 @@ final class SettingText {
     }
 
     /**
-     * Reads the data directory. Rejects text that only a shell would expand, such as {@code ~} or a variable. The settings are not
+     * Parses the path of a directory. Rejects text that only a shell would expand, such as {@code ~} or a variable. The settings are not
      * expanded, so such text would be taken literally as a directory name.
      */
     static Path directory(final String key, final String value) {
@@ -58,7 +58,7 @@ final class SettingText {
         }
         if (isForAShell(value)) {
             throw new IllegalArgumentException("not a plain path: " + key + "=" + value
-                    + "; write the full path, without quotes, ~, file:, a drive letter,"
+                    + "; write the full path. Do not use quotes, '~', 'file:', a drive letter,"
                     + " variables, invisible characters or a trailing comment."
                     + " If an earlier start already created a folder with exactly this name, write "
                     + asItStands(value));

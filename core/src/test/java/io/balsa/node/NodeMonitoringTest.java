@@ -116,7 +116,7 @@ class NodeMonitoringTest {
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> client.step(1, 1) >= 0 && client.endedCount() == 1);
 
-            assertThat(log.linesWith("node 1 offers no metrics and health checks, but continues: monitoring port cannot"
+            assertThat(log.linesWith("node 1 continues without metrics and health checks: monitoring port cannot"
                             + " be opened: address=/127.0.0.1:" + other.getLocalPort()))
                     .hasSize(1);
         }
