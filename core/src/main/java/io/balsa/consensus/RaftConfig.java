@@ -15,8 +15,8 @@ package io.balsa.consensus;
  *     does not disturb the others (dissertation, 9.6)
  * @param checkQuorum whether a leader steps down if it hears from no majority for {@code electionTicks}. With this setting, a node also
  *     refuses to vote while it hears from a leader (dissertation, 6.2 and 4.2.3)
- * @param priority priority of this node. A voter rejects a candidate with a lower priority, unless the candidate's log is longer. A voter
- *     that cannot become leader ignores priorities
+ * @param priority priority of this node. A voter rejects a candidate whose priority is lower than its own, unless the candidate's log is
+ *     longer. A voter that cannot become leader ignores priorities
  * @param maxEntriesPerAppend maximum number of entries in one append message, from 1 to {@link Taken#MAX_ENTRIES}
  * @param maxInflightAppends maximum number of unacknowledged append messages to one follower, at least 1
  * @param maxInflightBytes limit for the unacknowledged bytes sent to one follower, at least 1; at this limit, the leader sends no further
@@ -29,15 +29,15 @@ package io.balsa.consensus;
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
  * @param leaseDurationNs duration of a lease, 0 for no lease; see {@link Raft#requestLeaseRead}. The lease starts with a heartbeat that a
  *     quorum answers. While it lasts, reads need no messages. A lease needs {@code checkQuorum}. The duration must be equal on all nodes.
- *     It must be shorter than the duration of {@code electionTicks - 2} ticks, minus the possible clock drift in that time. Two ticks are
+ *     The duration plus the possible clock drift during a lease must be shorter than {@code electionTicks - 2} ticks. Two ticks are
  *     subtracted because a voter may count two ticks right after the heartbeat: a delayed tick, and then the next regular tick
  * @param quietStart whether a restarted node waits {@code electionTicks} before it votes or starts an election. The wait gives the node
  *     time to hear from an existing leader. If the disk of this node was reset to an older state, that leader may detect the lost entries;
  *     see {@link RaftOutput#onEntriesLost}
  * @param stepDownOnRemoval whether a leader becomes a follower after it has applied a membership in which it is not a voter (dissertation,
  *     4.2.2). Otherwise it stays leader until another node is elected, but no longer counts toward a quorum
- * @param firstReadId number of the first read. The leader also sees the read numbers of followers. If a message can still arrive after its
- *     sender has restarted, use a different first number after each restart
+ * @param firstReadId number of the first read. A follower sends its read numbers to the leader, and the leader's replies repeat them. If
+ *     messages from before a restart can still arrive after it, use a different first number for each start
  * @param seed seed of the random election timeouts; it must differ between nodes
  */
 public record RaftConfig(

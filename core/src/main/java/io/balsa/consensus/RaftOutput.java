@@ -5,7 +5,7 @@ package io.balsa.consensus;
  *
  * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
  * call immediately. A {@code send} method returns false if it does not accept the message, for example because of a missing connection or a
- * full queue. A later drain offers the message again if it is still needed. An accepted message is allowed to get lost.
+ * full queue. A later drain offers the message again if it is still needed. The core tolerates the loss of an accepted message.
  *
  * <p>Methods with a default implementation belong to optional features. With the defaults, the node offers no snapshots, followers cannot
  * read, and some events are not reported.
@@ -30,8 +30,8 @@ public interface RaftOutput {
      * <p>The caller must store the index durably, and keep it until {@link RaftStatus#mayVote} returns true. If an index is still stored at
      * the next start, the caller must pass it to {@link RecoveredState#votingFrom}.
      *
-     * <p>The node may have lost a newer term, too. So it does not answer a leader until all other voters have confirmed that leader. The
-     * node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
+     * <p>The node may also have forgotten its newest term. So it does not answer a leader until all other voters have confirmed that they
+     * follow that leader. The node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
      *
      * <p>The default implementation cannot store the index, so it stops the node. Otherwise the node would vote after a restart.
      */
@@ -105,8 +105,8 @@ public interface RaftOutput {
      * @param prevIndex index before the first entry
      * @param prevTerm term of the entry at {@code prevIndex}
      * @param entriesTerm term of all entries sent
-     * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the leader only looks for the index up to
-     *     which the logs agree, or only sends the commit index
+     * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the message only checks whether the logs agree
+     *     at {@code prevIndex}, or only carries the commit index
      * @param commitIndex commit index of the leader
      * @param readRound number of the leader's newest round of read confirmation; the follower repeats this number in its reply
      * @return how many entries and bytes were accepted, packed by {@link Taken#of}; this may be fewer than {@code entryCount}.

@@ -72,8 +72,8 @@ final class RaftState {
      * Returns the highest index that is known to have been committed in the current term or an earlier one. Every leader that this node
      * still accepts must have the entries up to this index (paper, 5.4.3).
      *
-     * <p>The commit index may be higher. A snapshot does not say in which term its entries were committed, and it may come from a member
-     * in a later term. A commit index from a snapshot can also reach this node indirectly, in a vote message or from a leader.
+     * <p>The commit index may be higher. A snapshot does not say in which term its entries were committed, and its sender may already be in
+     * a later term than this node. A commit index from a snapshot can also reach this node indirectly, in a vote message or from a leader.
      */
     long bindingCommitIndex() {
         return bindingCommitIndex;
@@ -221,8 +221,8 @@ final class RaftState {
     }
 
     /**
-     * Handles a durable snapshot up to {@code index}. The log then starts after the snapshot. Later entries are kept if the log matches the
-     * snapshot.
+     * Handles a durable snapshot up to {@code index}. The log then starts after the snapshot. Later entries are kept if the log's entry at
+     * {@code index} has the term {@code snapshotTerm}.
      */
     void installSnapshot(final long index, final long snapshotTerm) {
         if (terms.matches(index, snapshotTerm)) {

@@ -122,7 +122,10 @@ public final class RaftStatus {
         return roles.isPromotable();
     }
 
-    /** Returns whether this node takes no part in elections for now, because it has recently heard from a leader or has just restarted. */
+    /**
+     * Returns whether this node must not take part in elections yet. The reason is a leader's lease that may still be valid, or a recent
+     * restart of this node.
+     */
     public boolean isBound() {
         return roles.isBound();
     }

@@ -3,14 +3,14 @@ package io.balsa.consensus;
 /**
  * Confirms linearizable reads without a log entry (dissertation, section 6.4).
  *
- * <p>Reads are numbered in the order of arrival. On a leader, a <em>round</em> includes all waiting reads and stores the commit index that
- * the leader has when the round starts. The round is confirmed when a quorum has answered a message that was sent after the start. This
- * proves that no later leader had committed anything when the round started. So the stored index includes all writes that were acknowledged
- * before the reads were requested.
+ * <p>Reads are numbered in the order of arrival. On a leader, reads are confirmed in <em>rounds</em>. When a round starts, it takes all
+ * waiting reads and stores the current commit index. The round is confirmed when a quorum has answered a message that was sent after the
+ * round started. This proves that no leader of a later term had committed anything before the round started. So the stored index includes
+ * all writes that were acknowledged before the reads were requested.
  *
- * <p>A read is never added to a running round. The client of the read may already have seen a commit that is newer than the round's stored
- * index. An answer confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request
- * until it gets an answer.
+ * <p>A new read never joins a round that has already started, because its client may have seen a commit above the round's stored index. An
+ * answer for one round also counts for all earlier rounds. A follower asks its leader to confirm its reads, and repeats the request until
+ * it gets an answer.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -93,7 +93,7 @@ final class ReadIndexQueue {
         readyIndex = commitIndex;
     }
 
-    /** Rejects all reads that are not confirmed yet. The node has lost the leader that should confirm them. */
+    /** Rejects all reads that are not confirmed yet. This is needed when the term, the leader or this node's role changes. */
     void refuseAll() {
         roundCount = 0;
         begunReadId = newestReadId;

@@ -4,8 +4,8 @@ package io.balsa.consensus;
  * Numbers the rounds in which a leader asks its followers whether they still follow it (dissertation, 6.4). Each message to followers
  * contains the number of the current round, and each answer repeats that number. This class also stores the start time of each round.
  *
- * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers keep
- * increasing when the term changes.
+ * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. Round numbers are
+ * not reset in a new term.
  *
  * <p>The start time of a round comes from the last call of {@link #onClock} before the round. This time may be earlier than the real start,
  * but is never later. So a lease that starts at this time never ends too late (dissertation, 6.4.1).

@@ -13,12 +13,12 @@ import io.balsa.consensus.membership.Membership;
  *     {@code appliedIndex}; a leader will report the current value
  * @param appliedIndex index of the last entry that the state machine has applied, at least the base of the log. Later entries are passed to
  *     the state machine again
- * @param voteFromIndex minimum commit index at which this node may vote and lead; 0 if it may do so immediately. A node that has lost
- *     entries uses the highest index that it is known to have acknowledged. When it acknowledged the entries, the node promised not to vote
- *     for candidates that lack them. The node votes again after an entry of its current term is committed at this index or later, see
- *     {@link RaftOutput#onEntriesLost}. If the current term is higher than {@code term}, the node only has to reach the leader's commit
- *     index, even if that is below {@code voteFromIndex}. Use {@link #NEVER} for a node that must never vote again. That node must be
- *     removed from the members and added again
+ * @param voteFromIndex minimum commit index at which this node may vote and lead; 0 if it may do so immediately. If the node has lost
+ *     entries, pass the highest index that it is known to have acknowledged. When it acknowledged the entries, the node promised not to
+ *     vote for candidates that lack them. The node votes again after an entry of its current term is committed at this index or later, see
+ *     {@link RaftOutput#onEntriesLost}. Once the node has moved to a term above {@code term}, reaching the leader's commit index is
+ *     sufficient, even if that index is below {@code voteFromIndex}. Use {@link #NEVER} for a node that must never vote again. That node
+ *     must be removed from the members and added again
  */
 public record RecoveredState(
         Membership membership,

@@ -22,7 +22,8 @@ public final class Refusal {
     /** Another membership change is in the log and not applied yet (dissertation, 4.1). */
     public static final int MEMBERSHIP_PENDING = -7;
     /**
-     * No entry of this leader's term is committed yet. A membership change must wait for that (a later correction to dissertation, 4.1).
+     * No entry of this leader's term is committed yet. A membership change must wait for such a commit. This rule is a later correction to
+     * section 4.1 of the dissertation.
      */
     public static final int NO_OWN_TERM_COMMIT = -8;
     /** The group has a joint membership. The joint phase must end before the next change. */
@@ -45,20 +46,23 @@ public final class Refusal {
     /** A majority could consist only of witnesses, and the payloads of committed entries might then not exist anywhere. */
     public static final int TOO_MANY_WITNESSES = -16;
     /**
-     * A voter is not connected, and the others might not reach a majority without it. The core never returns this reason; only a
-     * node does.
+     * A voter is not connected, and the others might not reach a majority without it. Only the package {@code io.balsa.node} uses this
+     * reason; the core never returns it.
      */
     public static final int NOT_CONNECTED = -17;
     /**
-     * The new voter is connected but does not store the entries that it gets; its disk may be full. The core never returns this reason;
-     * only a node does.
+     * The new voter is connected but does not store the entries that it gets; its disk may be full. Only the package {@code io.balsa.node}
+     * uses this reason; the core never returns it.
      */
     public static final int NOT_CAUGHT_UP = -18;
-    /** The new node cannot apply the active command version and would stop. The core never returns this reason; only a node does. */
+    /**
+     * The new node cannot apply the active command version and would stop. Only the package {@code io.balsa.node} uses this reason; the
+     * core never returns it.
+     */
     public static final int TOO_OLD = -19;
     /**
-     * With their current zones, the members could not meet the rule that each commit needs two zones. The core never returns this reason;
-     * only a node does.
+     * With their current zones, the members could not meet the rule that each commit needs two zones. Only the package
+     * {@code io.balsa.node} uses this reason; the core never returns it.
      */
     public static final int ZONES = -20;
 

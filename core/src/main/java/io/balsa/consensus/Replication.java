@@ -76,9 +76,9 @@ final class Replication {
     }
 
     /**
-     * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with
-     * more entries than every full voter would deny its vote to all candidates. If no majority were possible without that vote, the group
-     * would never have a leader again.
+     * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. Without this limit,
+     * a witness could have more entries than all other voters, and would reject every candidate. If a majority needed the vote of that
+     * witness, the group could never elect a leader again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

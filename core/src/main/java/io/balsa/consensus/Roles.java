@@ -14,7 +14,7 @@ import io.balsa.consensus.quorum.VoteResult;
 final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
-    /** Longest expected sync time of another voter, in election timeouts. A disk that hung once must not delay elections for long. */
+    /** Limit of the estimated sync time of another voter, in election timeouts. One very slow sync must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
     private final RaftState state;
@@ -158,7 +158,7 @@ final class Roles {
 
     private void tickFollower() {
         follower.tick();
-        // Wait until a vote is durable. A new term would cancel it, and with slow disks this could repeat forever.
+        // Wait until this node's vote is durable. Otherwise, with slow disks, a new term could cancel every vote.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
             if (isPromotable()) {
                 campaign(state.config().preVote(), false);
@@ -300,7 +300,7 @@ final class Roles {
         return true;
     }
 
-    /** Returns whether this node can become leader and has a higher priority than a candidate. Only then may it block the candidate. */
+    /** Returns whether this node can become leader and has a higher priority than a candidate. */
     boolean outranks(final int priority) {
         return isPromotable() && priority < state.config().priority();
     }
@@ -329,15 +329,15 @@ final class Roles {
     }
 
     /**
-     * Handles the commit index and its term in a vote request or vote reply. If this node has that entry, all earlier entries match as
-     * well. So the node commits them (paper, 5.3).
+     * Handles the commit index and its term in a vote request or vote reply. If this node has an entry with that index and term, its log
+     * matches the sender's log up to that entry (paper, 5.3). So the node commits up to that index.
      *
      * <p>Without this rule, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The only
      * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
      * refuses this vote if its own log is longer.
      *
-     * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. This node would then report the
-     * commit to members in earlier terms. A member that runs an older release stops if its leader has a different entry at that index.
+     * <p>Messages of a later term are ignored, because the entry may have been committed in that term. Otherwise this node could report
+     * the commit to a member whose older leader has a different entry at that index. In older releases, that conflict stops the member.
      */
     void onCommitTold(final long index, final long term) {
         if (isLeader()
@@ -373,9 +373,9 @@ final class Roles {
     }
 
     /**
-     * Handles a part of a long message that is still arriving. Such a message delays the heartbeats. So each part counts as a heartbeat,
-     * and the node answers once per heartbeat interval. Otherwise, on a slow network, followers would replace each leader that sends a long
-     * message.
+     * Handles one received part of a long message from the leader. Such a message delays the leader's heartbeats. So each part counts as
+     * a heartbeat, and the node answers once per heartbeat interval. Otherwise, on a slow network, followers would start an election
+     * whenever the leader sends a long message.
      */
     void onPartReceived(final int from) {
         if (state.role() != Role.FOLLOWER || state.leaderId() != from) {

@@ -163,9 +163,9 @@ public final class TermTable {
     }
 
     /**
-     * Returns the highest index up to {@code index} whose term is not above {@code term}. If another log has {@code term} at
-     * {@code index}, the entries after the result and up to {@code index} cannot match that log. After a rejected append, the leader uses
-     * the result to skip whole terms (paper, end of 5.3). The result is at least {@link #baseIndex()}.
+     * Searches backwards from {@code index} for an entry whose term is at most {@code term}, and returns its index. The skipped entries
+     * cannot match another log that has {@code term} at {@code index}, because their terms are higher. After a rejected append, the leader
+     * uses the result to skip whole terms (paper, end of 5.3). The result is at least {@link #baseIndex()}.
      */
     public long highestIndexNotAbove(final long index, final long term) {
         long candidate = Math.min(index, lastIndex);

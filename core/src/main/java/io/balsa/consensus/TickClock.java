@@ -1,12 +1,12 @@
 package io.balsa.consensus;
 
 /**
- * Counts ticks and stores the next tick at which there may be work. Each tick before that costs only an increment and a comparison. This
- * matters because a process may have many thousands of idle groups.
+ * Counts ticks, and stores the earliest tick at which a timeout may expire. Until then, a tick costs only an increment and a comparison.
+ * This matters because a process may have many thousands of idle groups.
  *
- * <p>A class that waits for a time stores the start tick in a field whose name ends with {@code AtTick}. If its deadline may become
- * earlier, the class calls {@link #wake}. If the deadline becomes later, no call is needed, because an early check of the deadline has no
- * effect.
+ * <p>A class with a timeout stores the tick at which the timeout started, in a field whose name ends with {@code AtTick}. The class must
+ * call {@link #wake} whenever its deadline may have moved to an earlier tick. Postponing a deadline needs no call, because checking a
+ * deadline too early is harmless.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -39,9 +39,8 @@ final class Voter {
                 && (!outranked || lastTerm > state.lastTerm() || lastIndex > state.lastIndex());
         final boolean free = state.votedFor() == 0 && state.leaderId() == 0;
         if (preVote) {
-            // A candidate that already got this node's vote may ask for a pre-vote for the same term. This happens only
-            // if the candidate has lost its data. Reject such a request, because the candidate must not be leader twice
-            // in one term.
+            // A candidate that has lost its data may ask for a pre-vote for a term in which it already got this node's
+            // vote. Reject such a request, because the candidate must not be leader twice in one term.
             final boolean granted = acceptable && (free || term > state.term());
             replies.owePreVoteReply(from, granted ? term : state.term(), granted);
             return;

@@ -10,14 +10,15 @@
  * it sends the vote, and syncs entries before it acknowledges them.
  *
  * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
- * tests builds a whole cluster in two hundred lines. Each turn of its loop passes the inputs, and writes the entries that
- * {@code onAppendRequest} asks for. Then it drains, syncs, and reports the sequence number of the synced writes with {@code onPersisted}.
+ * tests builds a whole cluster in two hundred lines. Each iteration of its loop passes the inputs to {@code Raft}, and writes the entries
+ * that {@code onAppendRequest} asks for. Then it drains, syncs, and reports the sequence number of the synced writes with
+ * {@code onPersisted}.
  *
  * <p>This package knows only the indexes and terms of entries ({@link io.balsa.consensus.TermTable}), not their payloads.
  *
  * <p>Reading order: {@code Raft} (inputs and outputs), {@code Roles} (the changes between roles), {@code RaftState} (the state of all
  * roles). Then read the work of each role: {@code Voter}, {@code Follower}, {@code Candidate}, and {@code Leader} with {@code Replication}
- * and {@code LeaderReads}. Next come classes with one idea each: {@code LostEntries}, {@code Persistence}, {@code ReadIndexQueue},
+ * and {@code LeaderReads}. Continue with the helper classes: {@code LostEntries}, {@code Persistence}, {@code ReadIndexQueue},
  * {@code UnappliedMemberships}, {@code EntriesToApply} and {@code PeerReplies}. Finally, read the packages {@code quorum},
  * {@code membership} and {@code progress}.
  *

@@ -15,8 +15,9 @@ import org.agrona.BufferUtil;
 /** A file that uses a {@link FileChannel}. */
 final class ChannelFile implements DiskFile {
     /**
-     * Number of zero bytes per write call. Linux manages the bytes of one write in the page cache as one unit, and later small writes into
-     * a large unit are slower. But many very small writes make it slow to fill a file with zeroes. This size is a good compromise.
+     * Length of one write call, in bytes, when a file is filled with zeroes. Linux manages the bytes of one write in the page cache as one
+     * unit, and later small writes into a large unit are slower. But with very small writes, filling the file is slow. This size is a good
+     * compromise.
      */
     private static final int ZEROES_PER_WRITE = 16 * 1024;
 
@@ -31,8 +32,8 @@ final class ChannelFile implements DiskFile {
     private final FileChannel channel;
 
     /**
-     * This file's own view of the shared buffer {@code ZEROES}. It is created only once, because filling the next segment must not allocate
-     * memory while commands are processed.
+     * This file's own view of the shared buffer {@code ZEROES}. It is created only once, because filling the next log segment with zeroes
+     * must not allocate memory while commands are processed.
      */
     private final ByteBuffer zeroes = ZEROES.duplicate();
 

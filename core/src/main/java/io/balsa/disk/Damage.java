@@ -12,7 +12,7 @@ public final class Damage {
     public static final String SNAPSHOT_DIRECTORY = "snapshots";
 
     private static final String REPLACE =
-            "restore the data directory from a copy taken after the last stop, or replace this node";
+            "restore the data directory from a copy taken after the node last stopped, or replace this node";
 
     private Damage() {}
 
@@ -59,7 +59,7 @@ public final class Damage {
                     + " The node then gets the removed entries from the other members";
         }
         return parent != null && parent.endsWith(SNAPSHOT_DIRECTORY)
-                ? "the node starts from another snapshot if that one is undamaged and the log continues after it;"
+                ? "the node can start from another, undamaged snapshot if the log has all entries after that snapshot;"
                         + " otherwise "
                         + REPLACE
                 : "nothing was changed; " + REPLACE;

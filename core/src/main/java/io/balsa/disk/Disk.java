@@ -32,7 +32,9 @@ public interface Disk {
     /** Returns whether a file or directory exists. */
     boolean exists(Path path);
 
-    /** Returns whether a name is in use. Unlike {@link #exists}, this includes a symbolic link whose target is missing. */
+    /**
+     * Returns whether a name is in use. Unlike {@link #exists}, this method also returns true for a symbolic link whose target is missing.
+     */
     default boolean isTaken(final Path path) {
         return exists(path);
     }
@@ -71,9 +73,9 @@ public interface Disk {
     /**
      * Deletes a large file in small steps, so that syncs of other files do not wait long. Fails if the file does not exist.
      *
-     * <p>The name is removed first and durably, so a process that opens the file finds either the whole file or no file. A process that
-     * already has the file open sees it become shorter, unless it used {@link #openToKeep}. The file may already have other names, for
-     * example hard links in a backup. The content then stays complete under those names.
+     * <p>The method first removes the name and syncs the directory. So a process that opens the file finds either the whole file or no
+     * file. A process that already has the file open sees it become shorter, unless it used {@link #openToKeep}. The file may already have
+     * other names, for example hard links in a backup. The content then stays complete under those names.
      */
     default void deleteInPieces(final Path file) throws IOException {
         delete(file);

@@ -45,8 +45,8 @@ public final class FileDisk implements Disk {
 
     /**
      * Prefix of the system properties that record which files this process has locked. The process must not open a locked file a second
-     * time. On POSIX systems, a process loses all its locks on a file as soon as it closes any channel of that file. System properties are
-     * used because each class loader has its own copy of this class.
+     * time. On POSIX systems, a process loses all its locks on a file as soon as it closes any channel of that file. A static field would
+     * not be sufficient, because each class loader has its own copy of this class.
      */
     private static final String HOLDER_PROPERTY = "io.balsa.lock.";
 

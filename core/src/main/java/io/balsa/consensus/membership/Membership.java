@@ -30,12 +30,13 @@ package io.balsa.consensus.membership;
  *       voter, and a full voter never becomes a witness (see {@link MembershipChanger}).
  * </ul>
  *
- * <p>The disadvantage is a lower availability. If only the leader and witnesses have an entry, the entry is unavailable while the leader is
- * down. Meanwhile, the witnesses reject candidates that lack the entry. A witness gets an entry only after the leader has synced it.
+ * <p>The disadvantage of witnesses is lower availability. If only the leader and witnesses have an entry, the entry is unavailable while
+ * the leader is down. Meanwhile, the witnesses reject candidates that lack the entry. A witness gets an entry only after the leader has
+ * synced it.
  *
  * <p>While there are witnesses, remove or demote a full voter only through a joint membership
  * ({@link MembershipChange.Transition#IMPLICIT}). Otherwise that voter might become leader during the change, and commit its own removal
- * with witnesses alone. The remaining full voters would lack that entry, so the witnesses would never vote for them.
+ * with acknowledgements only from witnesses. The remaining full voters would lack that entry, so the witnesses would never vote for them.
  *
  * <p>Threading: immutable. Ownership: array arguments and results are copies.
  */

@@ -1,11 +1,11 @@
 package io.balsa.consensus.membership;
 
 /**
- * A requested change of the {@link Membership}. It contains an ordered list of operations on nodes, and the kind of transition from the old
- * membership to the new one.
+ * A requested change of the {@link Membership}. It contains an ordered list of operations, such as adding a voter. It also contains a
+ * {@code Transition}, which decides whether the change uses a joint membership.
  *
- * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership. The changes from {@link #twoZones} also have no
- * operations, but they do not end a joint membership.
+ * <p>If the list is empty and the transition is {@link Transition#AUTO}, the change ends a joint membership. The only exceptions are the
+ * changes that {@link #twoZones} returns.
  *
  * <p>Threading: immutable; its builder belongs to one thread.
  */

@@ -5,7 +5,7 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
 /**
  * Computes the next {@link Membership} from the current one and a {@link MembershipChange} (Raft paper, section 6; dissertation, 4.3).
  *
- * <p>Operations are idempotent. Adding an existing member or removing an unknown one changes nothing.
+ * <p>Operations are idempotent. Nothing changes if a node is added with the role that it already has, or if an unknown node is removed.
  *
  * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. If such a change were allowed, the leader could
  * apply it before the affected node does. The node would then get entries without payloads, and treat them as complete. It might become a

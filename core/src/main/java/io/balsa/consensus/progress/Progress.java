@@ -10,8 +10,8 @@ package io.balsa.consensus.progress;
  * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the configured limits apply.
  * In {@link ProgressState#SNAPSHOT}, the leader sends no appends.
  *
- * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two messages cannot be
- * computed this way, and each has a flag: an append without new entries, and a heartbeat.
+ * <p>There is no queue of messages. Each call of {@code Raft.drain} computes the next message from {@code nextIndex}. There are two
+ * exceptions: a heartbeat, and an append without new entries. For each of them, a flag records that it must be sent.
  *
  * <p>Threading: the owner of the core. Source: paper, section 5.3. The three states implement the pipelining of section 10.2 in the
  * dissertation.
@@ -83,7 +83,7 @@ public final class Progress {
     /**
      * Returns the highest index that the member has ever acknowledged to this leader. It is above {@link #matchIndex} if the member has
      * lost entries and does not have them again yet. Heartbeats contain this index or the commit index, whichever is lower. If the member's
-     * log is shorter than that, the member knows that it has lost entries.
+     * log ends before the index in a heartbeat, the member knows that it has lost entries.
      */
     public long acknowledgedIndex() {
         return acknowledgedIndex;
@@ -243,7 +243,7 @@ public final class Progress {
     /**
      * Handles a rejected append: the member does not have the entry that precedes the append's entries.
      *
-     * @param rejectedPrevIndex index of that entry. The value 0 rejects nothing, because all logs match at index 0
+     * @param rejectedPrevIndex index of that entry. A rejection with the value 0 is ignored, because all logs match at index 0
      * @param highestMatchIndex highest index at which the logs might match
      * @return false if the answer is outdated and has no effect
      */

@@ -45,7 +45,7 @@ public final class MajorityQuorum {
         };
     }
 
-    /** Returns whether {@link #committedIndex} leaves an array with this number of indexes in its original order. */
+    /** Returns true if {@link #committedIndex} does not reorder its array when it is called with this {@code count}. */
     static boolean keepsOrder(final int count) {
         return count <= 3 || count == 5 || count == 7;
     }

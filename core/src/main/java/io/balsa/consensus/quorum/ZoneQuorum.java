@@ -8,9 +8,9 @@ import io.balsa.consensus.membership.Membership;
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. A joint membership has two halves,
  * the old and the new voters. If the voters of a half are in fewer than two zones, that half can never meet the condition. The rule then
- * normally skips that half. But if the membership {@linkplain Membership#needsTwoZones needs two zones}, the leader commits nothing
- * instead. So with that membership, this rule commits only entries that are in two zones. This holds even if the leader does not know the
- * zones of disconnected members.
+ * normally skips that half. But if the membership {@linkplain Membership#needsTwoZones needs two zones}, the half is not skipped, and the
+ * leader commits nothing. With such a membership, an entry is never committed before it is stored in two zones. This holds even if the
+ * leader does not know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
