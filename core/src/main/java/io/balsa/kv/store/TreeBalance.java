@@ -81,8 +81,8 @@ final class TreeBalance {
     }
 
     /**
-     * Returns the first slot that moves to the new page. Normally, this slot divides the bytes of the page in half. If keys are inserted in
-     * ascending order, the slot is near the end instead. The old page gets no more keys then, so it should stay full.
+     * Returns the first slot that moves to the new page. Normally, each page gets about half of the bytes. If keys are inserted in
+     * ascending order, the slot is near the end instead. In that case, later keys go to the new page, so the old page should stay full.
      *
      * @param least minimum number of slots to move, so that both pages have a key
      */

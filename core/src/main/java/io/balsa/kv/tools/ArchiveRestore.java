@@ -89,7 +89,7 @@ final class ArchiveRestore {
 
     /**
      * Prints a note if the state may contain writes from after the chosen time. This can happen because the log does not record a time
-     * for each write. The note matters if the user wants to undo a wrong write that came directly after the chosen time.
+     * for each write. The note matters if the user wants to undo a mistake that was made directly after the chosen time.
      */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());

@@ -210,8 +210,8 @@ public final class BackupProgram {
     }
 
     @Command(
-            description = "Check a whole backup or archive, and describe it. For an archive, lists the times that"
-                    + " it covers; a gap in these times counts as damage.")
+            description = "Check a whole backup or archive, and describe it. For an archive, list the time ranges"
+                    + " that it covers. A gap between these ranges counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
         if (!Files.isDirectory(source)) {
             print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));
@@ -279,7 +279,7 @@ public final class BackupProgram {
         final Path file = requireFile(source);
         if (time != null || index != null) {
             throw new IllegalArgumentException("a backup contains the state of only one point in time: file=" + file
-                    + "; leave out --at and --at-index, or name the archive.dir of a node");
+                    + "; leave out --at and --at-index, or restore from an archive (setting archive.dir)");
         }
         return restore(file, target, clusterId, size);
     }

@@ -132,7 +132,7 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Show each node: role, term, leader, log, commit, applied, lag, sync mode, memory, uptime.")
+    @Command(description = "Show the status of each node, such as its role, term, log indexes, lag and memory use.")
     int status(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
@@ -265,7 +265,7 @@ public final class ClusterProgram {
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
         if (!verb.equals("require") && !verb.equals("lift")) {
-            throw new IllegalArgumentException("unknown word after zones: word=" + verb + "; write require or lift");
+            throw new IllegalArgumentException("unknown argument of 'zones': " + verb + "; write require or lift");
         }
         members(addresses).twoZones(verb.equals("require"));
         return CommandLine.ExitCode.OK;

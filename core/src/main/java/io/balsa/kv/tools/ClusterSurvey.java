@@ -37,8 +37,8 @@ final class ClusterSurvey {
     }
 
     /**
-     * Time limit for each node's answer in the survey of a folder. The limit is short, because the folder's nodes are on this machine, and
-     * a node that hangs must not delay the command for long.
+     * Time limit for each node's answer when the nodes of a folder are asked. The limit is short, because these nodes are on this machine,
+     * and a node that hangs must not delay the command for long.
      */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -105,7 +105,10 @@ final class ClusterSurvey {
         return problems;
     }
 
-    /** Returns the address of another member, according to the node with the newest state. Returns null if the address is unknown. */
+    /**
+     * Returns the address of a member, as reported by the node with the newest state. Returns null for that node itself, or if the address
+     * is unknown.
+     */
     @Nullable
     String addressOfOther(final int nodeId) {
         return otherMembers.get(nodeId);

@@ -37,10 +37,10 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
         return first.problems().isEmpty() ? first : ofStopped(disk, directory, progress);
     }
 
-    /** Reads the directory of a stopped node, once. */
+    /** Reads a data directory once. That is enough for a stopped node. For a running node, {@code of} may call this method twice. */
     static DataReport ofStopped(final Disk disk, final Path directory, final LongConsumer progress) {
-        // Read the log before the snapshots. A running node stores a snapshot first, and then removes the entries
-        // that it covers. So for all entries that are missing in the log, the snapshot already exists.
+        // Read the log before the snapshots. A running node stores a snapshot before it removes the covered entries.
+        // So if the node has removed entries from the log, the later read finds the snapshot that covers them.
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
         final Supplier<List<SnapshotReport>> snapshots =
                 () -> SnapshotInspector.inspect(disk, directory, identity, progress);

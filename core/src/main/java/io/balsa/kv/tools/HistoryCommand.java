@@ -69,7 +69,7 @@ final class HistoryCommand implements Callable<Integer> {
         final KvRange range = keys.range();
         final @Nullable HistoryLimits limits = limits();
         if (!keys.isAll() && (limits != null || oldest != null)) {
-            throw new IllegalArgumentException("the history can only be limited for all keys together: keys=" + range
+            throw new IllegalArgumentException("a history limit cannot apply to only some keys: keys=" + range
                     + "; use --keep and --forget-before without a prefix");
         }
         try (KvClient client = store.connect()) {

@@ -213,7 +213,7 @@ final class JoinCommand implements Callable<Integer> {
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
                 throw new IllegalArgumentException("the command 'join' chooses this setting itself: --set " + key
-                        + "; use --node-id for the id, and --dir for the place of the data");
+                        + "; use --node-id for the id, and --dir for the node's folder");
             }
         }
         settings.putAll(further);
@@ -280,7 +280,7 @@ final class JoinCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new ClusterException(
                     "this machine cannot reach a member: address=" + other + ", cause=" + e
-                            + "; correct the network, or give the address of this machine with --advertise",
+                            + "; check the network, or give the address of this machine with --advertise",
                     e);
         }
     }

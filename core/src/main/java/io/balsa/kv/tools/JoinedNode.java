@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  *   FOLDER/node-4/              see {@link NodeProcess}
  * </pre>
  *
- * <p>In this folder, only the node's settings describe the cluster, so the operator can change all of them. Commands use the settings of
- * the last start. So a command can still stop the node if the current settings have changed or contain a mistake.
+ * <p>This folder has no {@code cluster.properties}, so the operator can change all settings in the node's own file. Commands use the
+ * settings of the last start. So a command can still stop the node if the current settings have changed or contain a mistake.
  */
 final class JoinedNode extends ClusterFolder {
     static final String FILE = "joined.properties";

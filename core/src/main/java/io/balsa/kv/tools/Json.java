@@ -29,7 +29,7 @@ final class Json {
         return MAPPER.createObjectNode();
     }
 
-    /** Returns an object as one line of text. */
+    /** Returns a JSON object as one line of text. */
     static String line(final ObjectNode node) {
         try {
             return MAPPER.writeValueAsString(node);
@@ -38,7 +38,7 @@ final class Json {
         }
     }
 
-    /** Returns a report as an object. */
+    /** Returns a report as a JSON object. */
     static ObjectNode of(final DataReport report) {
         final DirectoryInspection directory = report.directory();
         final ObjectNode node = object();
@@ -65,14 +65,14 @@ final class Json {
         return node;
     }
 
-    /** Returns the description of a snapshot as an object. */
+    /** Returns the description of a snapshot as a JSON object. */
     static ObjectNode of(final SnapshotFile file) {
         final ObjectNode node = object();
         put(node, file);
         return node;
     }
 
-    /** Returns the data directories of a cluster's nodes as an object. */
+    /** Returns the data directories of a cluster's nodes as a JSON object. */
     static ObjectNode of(final ClusterProcesses cluster, final Path folder) {
         final ObjectNode node = object();
         node.put("directory", folder.toString()).put("clusterId", cluster.clusterId());

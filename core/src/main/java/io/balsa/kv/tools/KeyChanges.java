@@ -44,7 +44,7 @@ final class KeyChanges {
         return "changes up to index " + baseIndex + " are only in a snapshot, which does not record who made them"
                 + (audit.indexInSnapshot() < 0
                         ? ""
-                        : "; in that snapshot, index of the last change of this key=" + audit.indexInSnapshot())
+                        : "; in that snapshot, this key was last changed at index " + audit.indexInSnapshot())
                 + "; to keep a longer log, increase " + setting;
     }
 

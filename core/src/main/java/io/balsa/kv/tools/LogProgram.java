@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR is the data directory of one node. It contains node.id. Example: data/cluster/node-1/data.",
-            "'dump' and 'who' also read an archive: the archive.dir of a node, or the folder of one node in it.",
+            "'dump' and 'who' also read an archive: give the archive.dir folder, or one node's folder inside it.",
             "Exit codes: 0 success; 1 damage or failure; 2 invalid arguments;"
                     + " 3 success, but the output could not be written"
         })

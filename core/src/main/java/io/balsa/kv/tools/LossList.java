@@ -87,8 +87,8 @@ final class LossList {
                     + node.lastTerm() + (node.isWitness() ? ", a witness without data" : "") + ", dir="
                     + node.directory());
         }
-        lines.add("The backup ends with entry " + lastIndex + (timeMs == 0 ? "" : " of " + Instant.ofEpochMilli(timeMs))
-                + ".");
+        lines.add("The backup ends with entry " + lastIndex
+                + (timeMs == 0 ? "" : ", at cluster time " + Instant.ofEpochMilli(timeMs)) + ".");
         lines.add("");
         lines.add("Entries that may be lost:");
         if (backup.lastIndex() > lastIndex) {
@@ -106,8 +106,8 @@ final class LossList {
                     + " they may have replaced the last entries of this backup");
         }
         lines.add("  after " + backup.highestIndex()
-                + ": entries that only other nodes had. None of them was committed"
-                + " if these directories are undamaged and belong to a majority of the voters");
+                + ": entries that only other nodes had. If the given directories are undamaged"
+                + " and belong to a majority of the voters, none of these entries was committed");
         addEntries(lines);
         addSessions(lines);
         return lines;
@@ -124,7 +124,7 @@ final class LossList {
         final TextTable table = new TextTable(List.of("index", "term", "type", "payload"), Set.of("index", "term"));
         entries.forEach(entry -> table.add(
                 List.of(Long.toString(entry.index()), Long.toString(entry.term()), entry.type(), entry.payload())));
-        add(lines, "Of these, " + entryCount + " can still be read:", table);
+        add(lines, "Of these entries, " + entryCount + " can still be read:", table);
         if (entryCount > entries.size()) {
             lines.add("  and " + (entryCount - entries.size()) + " more; list them all with --limit " + entryCount);
         }

@@ -32,7 +32,7 @@ record NodeAnswers(long clusterId) {
             checkRuns(node);
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new ClusterException(withLogTail(
-                                "a running node gives no answer within " + timeout.toMillis() + " ms: node="
+                                "a running node did not answer within " + timeout.toMillis() + " ms: node="
                                         + node.member().nodeId() + ", address="
                                         + node.member().clientAddress(),
                                 node)

@@ -53,7 +53,7 @@ public final class NodeProcess {
     /** Comment at the start of the files that users may edit. */
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
-        # When the whole cluster starts, all nodes get the settings of the first node, except zone.
+        # When the whole cluster starts, all nodes get the settings of the first node, except 'zone' and 'witness'.
         # To keep comments, write the settings into profiles/NAME, and use: cluster start --profile NAME
         """;
     /** Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. */

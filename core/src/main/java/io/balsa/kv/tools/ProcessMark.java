@@ -32,8 +32,8 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
     private static final Path PROCESSES = Path.of("/proc");
     private static final Path BOOT = PROCESSES.resolve("sys/kernel/random/boot_id");
     /**
-     * Field numbers in {@code stat}, see proc(5). Field 0 is the first field after the program's name. The name is skipped because it
-     * may contain any character, including spaces.
+     * Positions of fields in {@code stat}, see proc(5). Position 0 is the first field after the program's name. The name is skipped
+     * because it may contain any character, including spaces.
      */
     private static final int STATE_FIELD = 0;
 

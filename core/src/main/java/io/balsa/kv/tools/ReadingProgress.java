@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * If reading takes longer than two seconds, prints the number of bytes read so far, once a second.
+ * Prints once a second how many bytes have been read so far. Prints nothing in the first two seconds.
  *
  * <p>Threading: one owner.
  */

@@ -25,7 +25,7 @@ final class ScanCommand implements Callable<Integer> {
 
     private final PrintStream out;
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "Maximum number of entries; 0: all.")
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "Maximum number of keys; 0 for all.")
     private int limit;
 
     @Option(names = "--keys", description = "Print only the keys.")

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Shows text and replaces it with newer text, until the user ends the display. Threading: one owner. */
+/** Shows text and replaces it with newer text, until the user quits. Threading: one owner. */
 interface Screen extends AutoCloseable {
     /** Returns the current width in characters. */
     int width();
@@ -13,14 +13,14 @@ interface Screen extends AutoCloseable {
     /** Shows the newest text. */
     void show(List<String> lines);
 
-    /** Waits until the user ends the display, or until the given time has passed. Returns whether the user has ended it. */
+    /** Waits until the user quits, or until the given time has passed. Returns whether the user has quit. */
     boolean awaitEnd(Duration time) throws InterruptedException;
 
     @Override
     void close();
 
     /**
-     * Returns a screen for a file or a pipe. It prints each text after the previous text. The display ends when the reader closes the pipe.
+     * Returns a screen for a file or a pipe. It prints each text after the previous text. A closed pipe means that the user has quit.
      */
     static Screen plain(final PrintStream out) {
         return new Screen() {

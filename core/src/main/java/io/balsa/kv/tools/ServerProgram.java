@@ -232,7 +232,7 @@ public final class ServerProgram implements Callable<Integer> {
         final List<String> lines = new ArrayList<>(List.of(
                 "  first.members=IDS                 ids of the first members, as in 1,2,3; default: all",
                 "  advertise=HOST[:PEER_PORT:CLIENT_PORT]    address to announce, for a node that joins or has moved",
-                "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if not the one that others use",
+                "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if others use a different address",
                 "  leader.preferred=IDS              nodes that should lead, the highest priority first, as in 2,3",
                 "  sync.policy=EVERY_BATCH           EVERY_BATCH: sync before acknowledging; NEVER: do not sync the log",
                 "  threading.mode=SHARED             SHARED: a separate thread syncs the log;"

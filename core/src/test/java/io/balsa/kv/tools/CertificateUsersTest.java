@@ -263,7 +263,7 @@ class CertificateUsersTest {
                 .satisfiesExactly(
                         line -> assertThat(line).containsPattern("put +ann +certificate"),
                         line -> assertThat(line).containsPattern("put +bob +login"),
-                        line -> assertThat(line).contains("only in a snapshot", "last change of this key=" + oldIndex));
+                        line -> assertThat(line).contains("only in a snapshot", "last changed at index " + oldIndex));
     }
 
     private NodeConfig.Builder config(final TlsMode mode) {

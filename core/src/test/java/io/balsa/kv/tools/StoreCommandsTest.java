@@ -327,8 +327,8 @@ class StoreCommandsTest {
             history,--show,0                             | out of range: --show=0
             history,--forget-before,-3                   | out of range: --forget-before=-3
             history,--keep,                              | not a number of bytes
-            history,logs/,--forget-before,7              | the history can only be limited for all keys together
-            history,logs/,--keep,none                    | the history can only be limited for all keys together
+            history,logs/,--forget-before,7              | a history limit cannot apply to only some keys
+            history,logs/,--keep,none                    | a history limit cannot apply to only some keys
             cas,a,1,--version,-1                         | out of range: --version=-1; use 0 or more
             delete,a,--version,-1                        | out of range: --version=-1
             lease,put,0,key,value                        | not a lease: 0
