@@ -38,7 +38,7 @@ module io.balsa.core {
     exports io.balsa.consensus.membership;
     exports io.balsa.consensus.progress;
 
-    // A few types in the settings and the status of a node, and in backups
+    // These packages contain a few types that the API uses for node settings, node status and backups.
     exports io.balsa.disk;
     exports io.balsa.log;
     exports io.balsa.codec.sbe.client;

@@ -54,7 +54,7 @@ public final class SnapshotStore {
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. The log must leave more free space than this. So a small
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log must leave even more space free. So a small
      * snapshot still fits when the log can no longer grow.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
@@ -71,8 +71,8 @@ public final class SnapshotStore {
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
     /**
-     * Index of the newest snapshot that came from another node and was then found damaged. Its file is kept until it is replaced, because
-     * the log lacks the entries that are needed to use an older snapshot.
+     * Highest index of a damaged snapshot that came from another node. The file is kept until it is replaced. The node cannot fall back to
+     * an older snapshot, because the log lacks the entries between the two snapshots.
      */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
@@ -92,7 +92,7 @@ public final class SnapshotStore {
     /**
      * Opens the directory and finds the newest undamaged snapshot. Creates the directory if necessary, and deletes unfinished files.
      *
-     * <p>Renames damaged snapshots if the log contains all entries after the newest undamaged snapshot, see {@link #damages}.
+     * <p>If the log contains all entries after the newest undamaged snapshot, damaged snapshots are renamed; see {@link #damages}.
      *
      * @param dataDirectory data directory of the node
      * @param owner identity of this node; snapshots from other nodes of the same cluster are also accepted
@@ -140,7 +140,7 @@ public final class SnapshotStore {
                 whole.add(0, reader.file());
             } catch (final StorageException e) {
                 if (!e.isDamage()) {
-                    // Not damage: the file may only be inaccessible, or have another format version.
+                    // The file may be intact: perhaps it is inaccessible, or has another format version.
                     throw e;
                 }
                 damaged.add(file);
@@ -314,14 +314,14 @@ public final class SnapshotStore {
         return SnapshotReader.open(disk, file.path());
     }
 
-    /** Creates a receiver for snapshots from other nodes. Only one may be used at a time. */
+    /** Creates a receiver for snapshots from other nodes. Only one receiver may be used at a time. */
     public SnapshotReceiver newReceiver() {
         return new SnapshotReceiver(disk, directory, owner, this);
     }
 
     /**
-     * Writes a part of a new snapshot. If the disk has no room for it, deletes other files first. Otherwise, no new snapshot would ever be
-     * complete, and the log would grow until the node accepts no more entries.
+     * Writes a part of a new snapshot. If the disk has no room for it, deletes other files first. Without this deletion, no new snapshot
+     * could be completed, and the log would grow until the node accepts no more entries.
      */
     void write(final DiskFile file, final long position, final ByteBuffer part) throws IOException {
         final int from = part.position();

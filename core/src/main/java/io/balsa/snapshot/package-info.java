@@ -15,7 +15,7 @@
  *
  * <h2>Snapshots in other packages</h2>
  *
- * <p>This package handles the files, and {@code node.snapshot} makes all decisions. Each other package has only its own view of a snapshot:
+ * <p>This package handles the files, and {@code node.snapshot} makes all decisions. The following packages each handle one aspect:
  *
  * <pre>
  *   node.snapshot   when a snapshot is taken, and from and to which node it is sent; all work of the snapshot thread

@@ -1,8 +1,8 @@
 package io.balsa.statemachine;
 
 /**
- * A committed entry could not be applied, or a query could not be executed. The node must stop. The state of the state machine may be
- * partly changed. Also, a replica that skips an entry would permanently differ from the others.
+ * A committed entry could not be applied, or a query could not be executed. The node must stop, because the state may be only
+ * partly updated. Also, a replica that skips an entry would permanently differ from the others.
  */
 public final class ApplyException extends RuntimeException {
     /** Creates an exception with a message that names the entry. */

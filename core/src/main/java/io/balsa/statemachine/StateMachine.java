@@ -171,8 +171,8 @@ public interface StateMachine extends AutoCloseable {
      *
      * <p>The hash must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So it
      * must depend only on the state. For example, keep a sum of the hashes of all items. With each change, subtract the hash of the old item and
-     * add the hash of the new item. If a new build changes the result of this method or of {@code stateHash}, it needs a higher
-     * {@link #commandVersion}.
+     * add the hash of the new item. A new build needs a higher {@link #commandVersion} if it changes the result of this method or of
+     * {@code stateHash}.
      *
      * <p>No command is applied while this method runs, so it should take at most a millisecond. If it throws an exception, the state is not
      * compared.

@@ -31,8 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The state may use a quarter of the machine's memory, even if the maximum heap size leaves less than that. The heap and the state
-     * together could then exceed the memory of the machine. This is rare, because few programs fill such a large heap.
+     * The state may use a quarter of the machine's memory, even if a full heap would leave less than a quarter free. The heap and the
+     * state together could then exceed the memory of the machine. This is rare, because few programs fill such a large heap.
      */
     private static final int LEAST_SHARE = 4;
 
@@ -70,8 +70,8 @@ public final class StateMemory implements AutoCloseable {
     }
 
     /**
-     * Returns whether an allocation would fail again. This check avoids a slow failure: before the JVM fails an allocation, it tries for half a
-     * second to free memory.
+     * Returns whether an allocation would fail again. This check avoids a slow failure: the JVM spends half a second trying to free memory
+     * before it fails an allocation.
      */
     private static boolean isExhausted(final int bytes) {
         return ranOut && freeBytes() < bytes;

@@ -175,8 +175,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Logs a warning if the certificate does not name this node. Other nodes and all clients would reject such a certificate. From now on,
-     * renewed files are checked, too. If a new certificate does not work for this node, it does not replace a working certificate.
+     * Logs a warning if the certificate does not name this node. Other nodes and all clients would reject such a certificate. After this
+     * call, renewed files are checked, too. If a new certificate does not work for this node, it does not replace a working certificate.
      */
     public void checkNode(final long clusterId, final int nodeId) {
         final String mismatch = mismatch(clusterId, nodeId);

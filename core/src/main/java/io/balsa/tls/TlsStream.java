@@ -189,8 +189,8 @@ final class TlsStream {
             if (count == NO_ROOM) {
                 hasRoom = flush();
                 if (engine.isOutboundDone()) {
-                    // The engine's output is closed for good. The JDK may close it automatically after the other side
-                    // has closed its own output.
+                    // The engine's output is closed permanently. The JDK may close it automatically after the other
+                    // side has closed its own output.
                     throw new ClosedChannelException();
                 }
             } else {

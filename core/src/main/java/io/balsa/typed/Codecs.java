@@ -20,7 +20,7 @@ public record Codecs<C, Q, R>(
     }
 
     /**
-     * Returns the same codecs for a service whose commands have changed since its first version.
+     * Returns a copy of these codecs that knows which version each command needs. Use it when the commands of a service change.
      *
      * <p>For example, version 1 of a service adds a note to transfers. During a rolling upgrade, old nodes would ignore the note or fail,
      * and the replicas would differ. So a transfer with a note needs version 1:

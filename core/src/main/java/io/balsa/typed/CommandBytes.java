@@ -71,8 +71,8 @@ final class CommandBytes {
     }
 
     /**
-     * Logs an unreadable command. Only the 1st, 2nd, 4th, 8th (and so on) unreadable command is logged, because a client may repeat such
-     * commands forever.
+     * Logs an unreadable command. A client may repeat such commands forever, so only some of them are logged: the 1st, 2nd, 4th, 8th, and
+     * so on.
      */
     private static void warn(final long index, final Exception cause) {
         if (Long.bitCount(UNREADABLE.incrementAndGet()) == 1) {
@@ -81,7 +81,7 @@ final class CommandBytes {
                     "a command could not be read, and was rejected: index=" + index
                             + "; check whether other nodes run a newer build that can read the command."
                             + " If so, the state of this node now differs from theirs: replace the data of this"
-                            + " node. The cause is then that Codecs.needing declares no version for this command",
+                            + " node. To prevent this, declare the version of each new command with Codecs.needing",
                     cause);
         }
     }
