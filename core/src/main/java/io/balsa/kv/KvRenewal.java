@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threading: any thread. A separate thread renews the lease.
  */
 public final class KvRenewal implements AutoCloseable {
-    /** Number of renewals per time to live, so that the lease survives a failed renewal. */
+    /** The lease is renewed this many times within its time to live, so it survives one failed renewal. */
     private static final int SHARE = 3;
 
     private final KvClient client;

@@ -56,7 +56,7 @@ public final class KvRequestLayout {
     public static final int COMMAND_VERSION = 5;
     /** First command version in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
-    /** First command version in which a request gets the rights of its session's user. */
+    /** First command version in which a request is executed with the rights of the user of its session. */
     static final int SESSION_USERS_SINCE = 3;
     /** First command version in which clients can raise alarms. */
     static final int ALARMS_SINCE = 4;
@@ -127,12 +127,12 @@ public final class KvRequestLayout {
     public static final int DISARM_ALARM = 27;
     /** Returns the members with an alarm. */
     public static final int ALARMS = 28;
-    /** Returns the user of the request and that user's roles, but not the user's password. */
+    /** Returns the user who sent the request, with that user's roles but without the password. */
     public static final int OWN_RIGHTS = 29;
 
     /** If this bit is set in the argument of {@link #SCAN}, the response omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
-    /** Highest limit that a {@link #SCAN} can have. */
+    /** Maximum number of entries that a {@link #SCAN} can request. */
     public static final int SCAN_MAX_LIMIT = Integer.MAX_VALUE;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;

@@ -59,7 +59,7 @@ public final class KvResponses {
                                 + "; read the current state, or keep more history";
                     case FUTURE_REVISION -> "the requested revision does not exist yet: newest revision=" + revision;
                     case NOT_FOUND ->
-                        "the key does not exist, so it has no value or lease to keep; nothing was changed";
+                        "the key does not exist, so the put cannot keep its value or lease; nothing was changed";
                     case LEASE_NOT_FOUND -> "the lease does not exist, or has expired; nothing was changed";
                     case LEASE_EXISTS -> "a lease with this id exists already; nothing was changed";
                     case USER_REQUIRED -> "the store requires a login: log in first";

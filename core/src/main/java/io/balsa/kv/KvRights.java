@@ -113,8 +113,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns the end of the range that starts at {@code key} and that the user may read or write. The result is empty if there is no upper
-     * bound, and null if the given key is not permitted.
+     * Finds the user's permitted ranges that contain {@code key}, and returns the highest end of these ranges. The result is empty if one
+     * of them has no upper bound, and null if no permitted range contains the key.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);

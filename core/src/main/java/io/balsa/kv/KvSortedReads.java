@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts the records of a read. The sort visits the whole range. It keeps only the first records in the requested order, as many as fit into
- * the response. In a sort by value, the values count towards the size of the response, even if the read returns only keys.
+ * the response. A sort by value must hold the values in memory. So their lengths reduce the number of kept records, even if the read
+ * returns only keys.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -21,7 +22,7 @@ final class KvSortedReads {
 
     private final RecordCursor cursor;
 
-    /** @param number the value of the sort property, if that property is a number. A sort by value uses {@code value} instead */
+    /** @param number the revision or change count by which the record is sorted; 0 in a sort by key or by value */
     private record Candidate(long number, byte[] value, byte[] key, int length) {}
 
     KvSortedReads(final RecordCursor cursor) {

@@ -122,7 +122,8 @@ public final class KvStateMachine implements TimedStateMachine {
      * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied. A
      * delete needs memory only to record its changes in the history. So the store can still accept deletes when it rejects puts. If the
      * history uses little memory, deletes are always accepted. Compactions are always accepted. Logins are always accepted, too, because a
-     * user may have to log in to compact. To make room, compact the history, remove keys, or restart the node with a higher limit.
+     * user may have to log in before requesting a compaction. To make room, compact the history, remove keys, or restart the node with a
+     * higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
@@ -157,8 +158,8 @@ public final class KvStateMachine implements TimedStateMachine {
         // Release the memory of compacted changes now. If the store is full, there may be no later command that
         // releases it.
         parts.store.release(room.isFull());
-        // A full store may accept a short put after a compaction to its newest revision R. That compaction keeps the
-        // changes of R. The put creates revision R + 1, so the next compaction can free them.
+        // A compaction to the newest revision R cannot free the changes of R. So a full store may accept a short put
+        // after that compaction. The put creates revision R + 1, so the next compaction can free the changes of R.
         return room.isFor(parts.store.current(), commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));

@@ -121,8 +121,8 @@ final class KvTransactions {
 
     private KvStatus check(final KvItem operation) {
         if (operation.kind() == KvItemLayout.READ) {
-            // If the store keeps no history, reject a read that names a revision. This includes the newest revision,
-            // which can no longer be read after the transaction has changed something.
+            // If the store keeps no history, reject every read that specifies a revision, even the newest one. That
+            // revision can no longer be read after the transaction has changed something.
             return operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);

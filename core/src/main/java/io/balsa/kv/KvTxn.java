@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>All changes of a transaction have the same revision. A read sees either all of them or none. Conditions, including those of nested
  * transactions, see the state before the whole transaction. If the store rejects an operation, nothing is changed.
  *
- * <p>Threading: only one thread may use a transaction until the transaction is encoded.
+ * <p>Threading: a transaction must be built and encoded by one thread.
  */
 public final class KvTxn implements KvOperation {
     /** Maximum number of conditions in a transaction. The same limit applies to the operations of each branch. */

@@ -80,7 +80,8 @@ public final class KvUsers {
 
     /**
      * Checks that a root user with a password remains. A check on the client side is enough, because the store rejects a change that is
-     * based on outdated rights. So two clients cannot each delete one of the last two root users.
+     * based on outdated rights. For example, if two clients each delete one of the last two root users, the store rejects the second
+     * change.
      */
     private static KvRights checked(final KvRights rights) {
         if (rights.isEnabled()

@@ -55,7 +55,8 @@ public final class KvWatchHub implements AutoCloseable {
      * Starts the thread of the hub.
      *
      * @param queries executes a query and waits for the response; a local query is enough
-     * @param maxPauseMs maximum time between two checks for new changes. It can be long if the caller uses {@link #wake}
+     * @param maxPauseMs maximum time between two checks for new changes. This time can be long if the caller reports new changes with
+     *     {@link #wake}
      */
     public KvWatchHub(final UnaryOperator<byte[]> queries, final long maxPauseMs) {
         reader = new KvChangeReader(queries);
@@ -70,7 +71,7 @@ public final class KvWatchHub implements AutoCloseable {
      *
      * @param fromRevision first revision whose changes the watcher wants; it may be in the future
      * @param withPrevious whether each change must also contain the previous record of its key
-     * @throws IllegalArgumentException if the range is one empty key, or a bound is longer than any key
+     * @throws IllegalArgumentException if the range is a single key of length 0, or if a bound exceeds the maximum key length
      */
     public KvWatch watch(
             final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
@@ -221,7 +222,7 @@ public final class KvWatchHub implements AutoCloseable {
             } catch (final KvException e) {
                 // The store has rejected the query for these watchers. Continue with the other watchers, and repeat
                 // this query later, because the user may have the required rights by then.
-                LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
+                LOG.log(System.Logger.Level.DEBUG, "the store rejected the query of a watch; trying again", e);
             }
         }
         return hasWorked;

@@ -22,7 +22,7 @@ public interface KvWatcher {
 
     /**
      * Returns whether the watcher would accept changes now. If the watcher is behind and not ready, the hub reads no changes for it until
-     * {@link KvWatch#resume}. This avoids many queries if many watchers are busy.
+     * {@link KvWatch#resume}. This avoids queries for changes that a busy watcher would refuse.
      */
     default boolean isReady() {
         return true;

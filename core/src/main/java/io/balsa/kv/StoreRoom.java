@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 /**
  * Decides whether the store may grow. Logs a message when the store becomes full, and another when the store has room again.
  *
- * <p>The store must leave some memory for the rest of the node. An open snapshot also needs memory, because the store copies pages before
- * it changes them. Threading: one owner.
+ * <p>The store must leave some memory (the <em>reserved memory</em>) for the rest of the node. An open snapshot also needs memory, because
+ * the store copies pages before it changes them. Threading: one owner.
  */
 final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
@@ -61,8 +61,8 @@ final class StoreRoom {
 
     /**
      * Returns whether the history has room to record delete commands with this total length. Deletes may use half of the reserved memory,
-     * so the store still accepts deletes when it rejects puts. The other half remains for expiring leases, because an expiry cannot be
-     * rejected.
+     * so the store still accepts deletes when it rejects puts. The other half is kept for the deletes that happen when a lease expires. The
+     * store cannot reject those deletes.
      *
      * <p>The history may always grow while it uses at most a quarter of the reserved memory. So after a compaction, deletes are accepted
      * even if the store is above its memory limit.

@@ -299,7 +299,7 @@ public final class BPlusTree implements AutoCloseable {
         return entryOffset;
     }
 
-    /** Updates the current entry with the position of its last change in the history. {@code ChangeLog} calls this position a place. */
+    /** Stores {@code place} in the current entry. The place is the position of the key's last change in the history. */
     void change(final long place) {
         final UnsafeBuffer leaf = writableLeaf();
         LeafEntry.change(leaf, payload(), place);

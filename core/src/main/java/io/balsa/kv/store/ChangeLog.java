@@ -228,7 +228,7 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the place (position in the history) of a key's oldest change that is not before {@code bound}.
+     * Returns the place (position in the history) of a key's first change at or after {@code bound}.
      *
      * @param last place of the key's last change, at or after the bound
      * @param bound a place in a page whose memory is not released yet

@@ -144,8 +144,8 @@ final class KeptHistory {
     }
 
     /**
-     * Visits the oldest page that is no longer part of the history, and frees the large values of its changes. If a key's last change is a
-     * delete in this page, also removes the key from the tree of deleted keys.
+     * Visits the oldest page that is no longer part of the history, and frees the large values of its changes. If this page contains the
+     * last change of a deleted key, also removes that key from the tree of deleted keys.
      */
     private void visitForgotten() {
         final ChangePage page = changes.forgotten();

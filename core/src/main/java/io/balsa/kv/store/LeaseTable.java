@@ -81,7 +81,7 @@ public final class LeaseTable {
     }
 
     /**
-     * Among the keys of a lease, copies the first one that is greater than a given key.
+     * Finds the first key of a lease that is greater than a given key, and copies it to {@code target}.
      *
      * @param target contains the given key, and is overwritten with the next key
      * @param length length of the given key in bytes, 0 to get the first key of the lease

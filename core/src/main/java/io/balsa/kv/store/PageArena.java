@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Allocates off-heap pages of one size, identified by number. Memory is allocated in chunks of {@link #CHUNK_LENGTH} bytes, and kept
  * until {@link #close}. Freed pages are reused before a new chunk is allocated.
  *
- * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, the first write to a page moves the page to a copy of its
- * memory ({@link #writable}). The page keeps its number, so references to it stay valid. While no pages are frozen, this copy-on-write
- * costs only one comparison per write.
+ * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, a page gets its own copy of that memory before its first
+ * write ({@link #writable}). The page keeps its number, so references to it stay valid. While no pages are frozen, this copy-on-write costs
+ * only one comparison per write.
  *
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.

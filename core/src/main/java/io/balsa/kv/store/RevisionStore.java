@@ -65,7 +65,7 @@ public final class RevisionStore implements AutoCloseable {
         return history.compactedRevision();
     }
 
-    /** Returns the oldest revision from which the history contains all changes. */
+    /** Returns the oldest complete revision in the history. The history also contains all changes of later revisions. */
     public long firstRecorded() {
         return history.firstRecorded();
     }
@@ -79,8 +79,8 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Delays the release of compacted changes. The memory of a change is kept until the later changes total this many bytes. The default is
-     * 0.
+     * Delays the release of compacted changes. A compacted change stays in memory until the total length of all later changes reaches
+     * {@code bytes}. The default is 0.
      */
     public void delayRelease(final LongSupplier bytes) {
         history.delayRelease(bytes);

@@ -69,7 +69,7 @@ final class SlottedPage {
         final int prefix = prefixLength(page);
         final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
         // Now check that the key really starts with the page's shared prefix. Every key of the page has that prefix, so
-        // use the cell that the caller usually reads next. This saves a cache miss.
+        // any cell can be used for the check. Use the cell that the caller usually reads next, to save a cache miss.
         final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
         final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
         if (common == prefix) {

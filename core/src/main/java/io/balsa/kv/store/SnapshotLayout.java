@@ -48,9 +48,9 @@ import org.agrona.MutableDirectBuffer;
  *   +----------+--------+--------+-----------------------------------------+
  * </pre>
  *
- * <p>All fields are little endian. Records are in key order, so loading fills the pages of the tree one by one. If a key did not
- * exist before a change, the record of that change has a key but no value. The value before a change can be a prefix of the value after it
- * ({@link ChangeLayout#SHARES_VALUE}). The snapshot then contains only the length of the earlier value.
+ * <p>All fields are little endian. Records are in key order, so loading fills the pages of the tree one by one. If a key did not exist
+ * before a change, the field "record before the change" has a key but no value. The value before a change can be a prefix of the value
+ * after it ({@link ChangeLayout#SHARES_VALUE}). The snapshot then contains only the length of the earlier value.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */

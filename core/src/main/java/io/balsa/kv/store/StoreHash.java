@@ -15,7 +15,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the tree's thread, which is blocked until the whole store is read.
  */
 public final class StoreHash {
-    /** Number of bytes of a value that are read at once. It equals the data length of a page, and is a multiple of 8. */
+    /**
+     * Number of bytes of a value that are read at once. It equals the number of value bytes in one page of a {@code ValueChain}, and is a
+     * multiple of 8.
+     */
     private static final int PART_LENGTH = ValueChain.DATA_LENGTH;
 
     private final UnsafeBuffer part = new UnsafeBuffer(new byte[PART_LENGTH]);
