@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /**
  * A file that forwards all calls to another file. Subclasses override the methods that should behave differently. Only {@link #word} is not
- * forwarded: it uses {@link #write} of this file.
+ * forwarded: it calls this filter's own {@link #write} method.
  *
  * <p>Threading, ownership and errors: same as for the wrapped file.
  */

@@ -12,8 +12,8 @@ import org.agrona.BufferUtil;
  * file system.
  *
  * <p>The store is a single instruction, so the process cannot end in the middle of it. The kernel writes the changed page to disk later, or
- * with the next sync of the file. The store fails only if the kernel has dropped the page and cannot read it again from a broken device.
- * The JVM then throws an {@link InternalError}.
+ * with the next sync of the file. The store fails only if the kernel has evicted the page and a device error prevents it from reloading the
+ * page. The JVM then throws an {@link InternalError}.
  */
 final class MappedWord implements DiskWord {
     private static final VarHandle LONG = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

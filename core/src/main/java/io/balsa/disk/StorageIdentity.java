@@ -26,7 +26,7 @@ public record StorageIdentity(long clusterId, int nodeId, long incarnation) {
     public void requireSame(final Path file, final StorageIdentity found) {
         if (!found.equals(this)) {
             throw new StorageException("file belongs to another data directory: file=" + file + ", expected=" + this
-                    + ", found=" + found + "; put back the correct file, or start the node that owns this one");
+                    + ", found=" + found + "; restore the correct file, or start the node that wrote this file");
         }
     }
 

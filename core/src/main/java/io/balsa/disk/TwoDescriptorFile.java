@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A file that two threads can sync at the same time. Each thread uses its own descriptor.
  *
- * <p>The log has only one sync thread, but still needs this class in two cases. A thread that starts a segment first syncs the previous
- * one, which the sync thread may still be syncing. And the consensus thread may change and sync the manifest while another thread runs the
- * periodic sync of the manifest.
+ * <p>The log has only one sync thread, but still needs this class in two cases. First, a thread syncs the previous segment before it starts
+ * a new one, and the sync thread may still be syncing that segment. Second, the consensus thread may change and sync the manifest while
+ * another thread runs the periodic sync of the manifest.
  *
  * <p>After a write error, Linux reports the error once to each descriptor that is open at that time. If two syncs used the same descriptor,
  * only the first one to end would report the error. The other one would succeed, although its pages may be lost. So each descriptor is used

@@ -199,7 +199,7 @@ public final class ClientGateway implements ClientPort {
 
     private boolean isSilent(final GatewayConnection connection, final long nowNs) {
         if (connection.isReadPaused()) {
-            // Do not treat the client as silent: the node has paused reading, so the client may have sent unread bytes.
+            // Do not treat the client as silent: reading is paused, so bytes from the client may be waiting unread.
             return false;
         }
         final boolean open = connection.state() == GatewayConnection.State.OPEN;
@@ -211,7 +211,7 @@ public final class ClientGateway implements ClientPort {
     private static void requireFit(final String setting, final int value, final String ring, final int limit) {
         if (value > limit) {
             throw new IllegalArgumentException("bad setting: " + setting + "=" + value + " does not fit the " + ring
-                    + " ring, whose limit is " + limit + "; enlarge the ring: one message may use an eighth of it");
+                    + " ring, whose limit is " + limit + "; enlarge the ring (the limit is 1/8 of its size)");
         }
     }
 }

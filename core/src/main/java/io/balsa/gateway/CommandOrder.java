@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>After a gap, the node accepts a command only if the client knows the result of every command in the gap. Each command says up to which
- * sequence number the client knows the results. If the client does not know these results, the node rejects the command. The client sends
+ * sequence number the client knows the results. If that number is before the end of the gap, the node rejects the command. The client sends
  * it again on a new connection. The node does not close the old connection, so the client gets an answer to each command that it has
- * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them. If the node
- * then rejected them for lack of room, their result would stay unknown.
+ * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them. If the node then
+ * rejected them for lack of room, their result would stay unknown.
  *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */

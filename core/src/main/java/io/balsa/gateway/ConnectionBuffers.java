@@ -112,7 +112,7 @@ final class ConnectionBuffers {
                 return null;
             }
         }
-        runOut("client buffers are at their limit, which leaves memory for the state machine");
+        runOut("client buffers have reached their limit (the remaining memory is kept for the state machine)");
         return null;
     }
 
@@ -120,7 +120,7 @@ final class ConnectionBuffers {
         ranOut = true;
         LOGGER.log(
                 Level.WARNING,
-                "no memory for more client buffers, so connections that need one are closed: reservedBytes="
+                "no memory for more client buffers, so connections that need a buffer are closed: reservedBytes="
                         + reservedBytes() + ", cause=" + cause
                         + "; raise -XX:MaxDirectMemorySize, or lower connection.max or"
                         + " connection.buffer.bytes");

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connections of the gateway, in slots that are reused.
  *
- * <p>The id of a connection contains its slot and a number that increases with each new connection. So an answer to a
+ * <p>The id of a connection contains its slot and a number that increases with each new connection. So an answer that was meant for a
  * closed connection does not reach the next connection in the same slot. Also, a newer connection has a higher id:
  *
  * <pre>
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * that must be told why they are rejected. Threading: the gateway's thread.
  */
 final class ConnectionTable {
-    /** Largest limit that can be configured. */
+    /** Largest connection limit that can be configured. */
     static final int MAX_CONNECTIONS = 65_000;
 
     private static final int SLOT_BITS = 16;

@@ -54,7 +54,7 @@ public final class GatewayConfig {
         if (connectionBufferBytes < largestFrame) {
             throw new IllegalArgumentException("bad setting: connectionBufferBytes=" + connectionBufferBytes
                     + "; a buffer must hold the largest message, which has " + largestFrame
-                    + " bytes with maxCommandBytes="
+                    + " bytes when maxCommandBytes="
                     + maxCommandBytes + ", maxResponseBytes=" + maxResponseBytes);
         }
     }
@@ -209,7 +209,7 @@ public final class GatewayConfig {
             return this;
         }
 
-        /** Sets how many commands a session may have unanswered. Default: 1024. */
+        /** Sets the maximum number of unanswered commands per session. Default: 1024. */
         public Builder sessionWindow(final int commands) {
             sessionWindow = commands;
             return this;
@@ -222,7 +222,7 @@ public final class GatewayConfig {
         }
 
         /**
-         * Sets how much memory the cluster uses for replies that clients have not acknowledged. If the replies need more, the cluster
+         * Sets how much memory the cluster may use for replies that clients have not acknowledged. If the replies need more, the cluster
          * evicts the least recently used session. Default: 256 MiB.
          */
         public Builder maxReplyBytes(final long bytes) {

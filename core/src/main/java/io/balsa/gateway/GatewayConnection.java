@@ -194,7 +194,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return sendBuffer.claim(length);
     }
 
-    /** Like {@link #claim}, but takes another buffer if the current one is full. This happens if the client reads too slowly. */
+    /** Like {@link #claim}, but takes another buffer if the current one is full. A buffer fills up if the client reads too slowly. */
     int claimMore(final int length) {
         final int at = claim(length);
         final long reservedBytes = (fullBuffers.size() + 1L) * sendBuffer.capacity();

@@ -57,8 +57,8 @@ final class GatewayLocalPort implements LocalPort {
         final LocalLink nodeSide = link.otherSide();
         arrived.add(nodeSide);
         signal();
-        // Check whether the port is closed only after adding the connection, because the port may be closing right now.
-        // Then either the port removes the connection from the queue, or this check sees that the port is closed.
+        // The port may be closing right now, so this check must come after the connection is added. Then either the
+        // closing thread finds the connection in the queue, or this check sees that the port is closed.
         if (closed) {
             arrived.remove(nodeSide);
             return null;

@@ -83,6 +83,6 @@ final class LocalAcceptor implements AutoCloseable {
         }
     }
 
-    /** A link and its connection. The connection object serves another client once the link is closed. */
+    /** A link and its connection. After the link is closed, the connection object may be reused for another client. */
     private record Client(LocalLink link, GatewayConnection connection) {}
 }

@@ -117,8 +117,8 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The log may allow longer responses than this node has announced to the client. Send an error instead.
-            // Otherwise the client would treat the long frame as damaged and repeat the command forever.
+            // The response limit in the log may be higher than the limit that this node has sent to the client. Send an
+            // error instead. Otherwise the client would treat the long frame as damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }

@@ -107,8 +107,8 @@ final class RequestReader implements GatewayConnection.Events {
     private int takeFrames(final GatewayConnection connection, final ReceiveBuffer received) {
         final int taken = dispatchFrames(connection, received);
         if (connection.state() == GatewayConnection.State.VISITING && received.isEmpty()) {
-            // A client beyond the connection limit may only ask for the status. This client sent a hello without a
-            // status request, so reject the connection.
+            // A client that connected after the connection limit was reached may only ask for the status. This client
+            // sent a hello without a status request, so reject the connection.
             dispatcher.refuseBeyondLimit(connection);
         }
         if (!connection.takesReplies()) {

@@ -46,7 +46,7 @@ final class SessionRoutes {
         return true;
     }
 
-    /** Removes the session of a connection. */
+    /** Detaches a connection from its session. */
     void detach(final GatewayConnection connection) {
         if (connection.sessionId() != GatewayConnection.NO_SESSION) {
             connectionBySession.remove(connection.sessionId());

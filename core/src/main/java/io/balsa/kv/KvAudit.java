@@ -11,9 +11,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. This class checks the key after each command and
- * each timer. So it also reports changes caused by a transaction or by the end of a lease. It never reports a command that was rejected or
- * repeated.
+ * A store that reports which user changes one given key. It is used with {@link io.balsa.backup.LogHistory}. This class checks the key
+ * after each command and each timer. So it also reports changes caused by a transaction or by the end of a lease. It never reports a
+ * command that was rejected or repeated.
  *
  * <p>Threading: one thread.
  */

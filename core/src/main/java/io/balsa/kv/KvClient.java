@@ -336,7 +336,7 @@ public final class KvClient implements AutoCloseable {
         return KvResponses.revision(commands.apply(KvHistory.limit(HistoryLimits.RECENT)));
     }
 
-    /** Reads from the history all changes to a range of keys, oldest first. */
+    /** Reads the history of a range of keys: all recorded changes, oldest first. */
     public void changes(final KvRange range, final Consumer<KvChange> consumer) {
         final KvChangeReader reader = new KvChangeReader(queries);
         KvChanges part;
@@ -386,12 +386,12 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Takes a lock, or becomes the leader of an election.
+     * Takes a lock. The lock can also serve as an election, in which the holder is the leader.
      *
      * @param name name of the lock. The keys of the lock begin with this name, followed by a slash
      * @param value what other clients see in {@link #holder}; may be empty
      * @param ttl time after which the lock is released if this process disappears
-     * @param maxWait maximum time to wait for other holders
+     * @param maxWait maximum time to wait until other clients release the lock
      * @return the lock, or null if another client still holds it after {@code maxWait}
      * @throws KvException with {@link KvStatus#LEASE_NOT_FOUND} if this client was disconnected for too long while it waited
      */

@@ -6,7 +6,7 @@ import org.agrona.MutableDirectBuffer;
  * A condition of a transaction: compares a property of a key with an expected value. For a range, every key in the range must
  * fulfil the condition.
  *
- * <p>If there is no such key, its numeric properties are 0, and a comparison of its value is always false.
+ * <p>If the key does not exist or the range has no keys, all numeric properties are 0, and a comparison of the value is always false.
  */
 public final class KvCompare {
     /** How a property must relate to the expected value. The order of the constants is part of the protocol. */

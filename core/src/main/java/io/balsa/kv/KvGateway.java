@@ -4,8 +4,8 @@ import io.balsa.node.RaftNode;
 import java.util.Properties;
 
 /**
- * Gives access to the store for clients that use another protocol. A gateway runs in the process of a node, and sends its requests to that
- * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts the gateway when the node
+ * Lets clients access the store through a protocol other than Balsa's own. A gateway runs in the process of a node, and sends its requests
+ * to that node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts the gateway when the node
  * starts.
  *
  * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. If there are no such settings, the gateway is not

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that this client holds, or a leadership that it has won. The lease of the lock is renewed in the background until the lock is
- * closed.
+ * A lock that this client holds. If the lock is used for an election, its holder is the leader. The lease of the lock is renewed in the
+ * background until the lock is closed.
  *
  * <p>The lock with the name N is held by the oldest key that begins with {@code N/}. Each client creates a key with this prefix, and
  * attaches the key to its own lease. Then the client waits until all older keys are deleted. If a client disappears, its lease ends and its
@@ -150,7 +150,7 @@ public final class KvLock implements AutoCloseable {
             renewal.close();
         } catch (final ClientException e) {
             System.getLogger("io.balsa.kv")
-                    .log(System.Logger.Level.DEBUG, "the release failed; the lock is freed when its lease ends", e);
+                    .log(System.Logger.Level.DEBUG, "releasing the lock failed; it is freed when its lease ends", e);
         }
     }
 }

@@ -24,7 +24,7 @@ public final class KvLockKeys {
         this(name.getBytes(UTF_8));
     }
 
-    /** Returns the range of the keys of all clients. */
+    /** Returns the range that contains the keys of all clients that hold or wait for this lock. */
     public KvRange range() {
         return range;
     }

@@ -110,8 +110,8 @@ public final class KvPagedRead {
             try {
                 return new KvPagedRead(read).run(queries);
             } catch (final KvException e) {
-                // The request for a later part of a local read can go to another node, which may not have the revision
-                // yet.
+                // In a local read, a later query can go to another node. That node may not have reached the first
+                // part's revision yet.
                 final boolean isLost = e.status() == KvStatus.COMPACTED || e.status() == KvStatus.FUTURE_REVISION;
                 if (!isLost || read.revision() > 0 || attempt == MOST_ATTEMPTS) {
                     throw e;

@@ -85,8 +85,9 @@ final class KvPermits {
     }
 
     /**
-     * Returns whether a user may read or write all keys of a lease. There may be very many keys, and each put with the lease needs this
-     * check. So when a permission covers one key, the check skips all other keys that the same permission covers.
+     * Returns whether a user may read all keys of a lease, or write them if {@code isWrite} is true. There may be very many keys, and each
+     * put with the lease needs this check. So when a permission covers one key, the check skips all other keys that the same permission
+     * covers.
      */
     private boolean ownsLease(final KvRights rights, final String user, final long leaseId, final boolean isWrite) {
         int length = leaseId == 0 ? 0 : store.leases().nextKey(leaseId, key, 0);

@@ -89,7 +89,7 @@ final class KvReads {
                 : 0;
     }
 
-    /** Adds the records that a put or delete replaces or removes. Returns the flags of the result. */
+    /** Adds to the result the records that a put replaces or a delete removes. Returns the flags of the result. */
     int addPrevious(final KvItem operation, final KvResultWriter results) {
         store.show(cursor, Long.MAX_VALUE);
         final DirectBuffer buffer = operation.buffer();
