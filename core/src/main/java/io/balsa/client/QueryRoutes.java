@@ -75,8 +75,8 @@ final class QueryRoutes implements AutoCloseable {
     }
 
     /**
-     * Returns the most recent reason why queries went to the leader instead of a node that was configured for reads. Empty if that never
-     * happened.
+     * Returns why queries most recently went to the leader, although other nodes were configured for reads. Returns an empty string if that
+     * never happened.
      */
     String problem() {
         return current.problem();

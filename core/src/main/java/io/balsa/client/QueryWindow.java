@@ -6,8 +6,8 @@ package io.balsa.client;
  * <p>A node can answer faster than a client reads, and it disconnects a client that has too many unread answers. If the client then sent
  * all its queries again, the node would disconnect it again, and most answers would be lost each time.
  *
- * <p>A long answer shrinks the window at once. After that, each short answer widens the window by one query, so the window doubles in each
- * round trip.
+ * <p>The limit is called the window. A long answer shrinks the window at once. After that, each short answer widens the window by one
+ * query, so the window doubles in each round trip.
  *
  * <p>Threading: one owner.
  */

@@ -11,17 +11,17 @@ import java.time.Duration;
  *   <tr><th>mode</th><th>the answer contains</th><th>cost</th><th>depends on</th></tr>
  *   <tr><td>{@link #LINEARIZABLE}</td><td>every command answered before the query was sent</td>
  *       <td>a round of messages between the members, shared by all waiting queries</td><td>a majority of the members</td></tr>
- *   <tr><td>{@link #LEASE}</td><td>the same</td><td>none on the leader while its lease is valid</td>
+ *   <tr><td>{@link #LEASE}</td><td>same as for LINEARIZABLE</td><td>none on the leader while its lease is valid</td>
  *       <td>a majority of the members, and their clocks</td></tr>
  *   <tr><td>{@link #localWithin}</td><td>every command that was answered more than a given time ago</td>
- *       <td>a round of messages from time to time</td><td>a majority of the members, now or a moment ago</td></tr>
+ *       <td>a round of messages from time to time</td><td>contact with a majority within the given time</td></tr>
  *   <tr><td>{@link #LOCAL}</td><td>what the node has applied</td><td>none</td><td>the node</td></tr>
  * </table>
  *
  * <p>Threading: immutable.
  */
 public final class ReadMode {
-    /** Value for the maximum age in the protocol that means "no limit". */
+    /** In the protocol, this value of the maximum age means "no limit". */
     public static final long ANY_AGE = Long.MAX_VALUE;
 
     /** Linearizable, and independent of all clocks. This is the default. */

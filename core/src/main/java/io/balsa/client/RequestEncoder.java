@@ -32,7 +32,7 @@ import org.agrona.MutableDirectBuffer;
 final class RequestEncoder {
     /** Number of bytes before the query in its frame. */
     static final int QUERY_HEAD_LENGTH = ClientFrame.HEAD_LENGTH + QueryEncoder.BLOCK_LENGTH;
-    /** Number of bytes before the query in a frame that also contains a {@link ReadMode}. */
+    /** Number of bytes before the query, if its frame also contains a {@link ReadMode}. */
     static final int RELAXED_QUERY_HEAD_LENGTH = ClientFrame.HEAD_LENGTH + RelaxedQueryEncoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();

@@ -167,8 +167,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             // Ignore the rejection, because another node may still accept the client. If no node does so in time, the
             // requests fail with an exception that gives the reason.
         }
-        // Clear the interrupt flag, which code chained to a future may have set. While the flag is set, the selector
-        // never waits.
+        // Clear the interrupt flag: a callback of a future may have set it. While the flag is set, the selector never
+        // waits.
         Thread.interrupted();
         if (!connected.isDone()) {
             if (client.isConnected() || client.isDiskFull()) {
@@ -186,8 +186,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Remove the request from the map only at the end. If this method throws an exception, the request is then
-        // still in the map and can be completed later.
+        // The request stays in the map until the end of this method. So if the method throws an exception, the request
+        // can still be completed later.
         final Request request = commands.get(sequence);
         switch (status) {
             case OK -> request.answer(buffer, offset, length);

@@ -27,8 +27,8 @@ public enum ResponseStatus {
     SHUTTING_DOWN(8),
     /**
      * The result is unknown. The client itself sets this status if no answer arrived in time, or if the session was lost while a command
-     * was unanswered. The command may or may not have been applied. A node sends this status only if it does not know whether a change of
-     * the members or the leader will take effect. The message then contains the reason.
+     * was unanswered. The command may or may not have been applied. A node sends this status only for a membership change or a leadership
+     * transfer whose result it does not know. The message then contains the reason.
      */
     OUTCOME_UNKNOWN(9),
     /**
@@ -37,9 +37,9 @@ public enum ResponseStatus {
      */
     DISK_FULL(10),
     /**
-     * The state machine threw an exception; it would do the same on every other node. A query changed nothing. A command counts as applied,
-     * including the changes it made before the exception. The message contains the reason, but may be empty. Also used if a node cannot
-     * read a piece of a snapshot.
+     * The state machine threw an exception; it would do the same on every other node. If the request was a query, nothing changed. If it
+     * was a command, it counts as applied, and its changes before the exception remain. The message contains the reason, but may be empty.
+     * Also used if a node cannot read a piece of a snapshot.
      */
     QUERY_FAILED(11),
     /**

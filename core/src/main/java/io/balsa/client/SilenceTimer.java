@@ -7,7 +7,7 @@ package io.balsa.client;
  * node that the client is alive.
  *
  * <p>On a slow network, sending a large request may take longer than the timeout, and the ping waits behind it. So the node also counts as
- * alive if a full socket accepts bytes again, which shows that the node is receiving.
+ * alive if the socket's send buffer was full and now has room again. This shows that the node is receiving.
  *
  * <p>Threading: one owner.
  */
@@ -18,7 +18,7 @@ final class SilenceTimer {
     private long sentNs;
     private boolean isPinging;
     private long pingedNs;
-    /** Whether the connection could not accept all bytes at the last attempt to send. */
+    /** Whether the last write left bytes unsent because the send buffer was full. */
     private boolean isFull;
 
     /** @param timeoutNs longest time from a ping to the next received byte */

@@ -3,8 +3,8 @@ package io.balsa.client;
 /** The reason why a port cannot serve this client. The client detects it from the first bytes that it receives. */
 enum WrongPort {
     NEEDS_TLS("the node requires TLS, and this client has connected without it; set tls.mode"
-            + " and the certificate files. For the scripts, set them in the file that"
-            + " BALSA_TLS names. In a program, use ClientConfig.Builder.tls"),
+            + " and the certificate files. For the scripts, put these settings in a file and"
+            + " set BALSA_TLS to its path. In a program, use ClientConfig.Builder.tls"),
     FOR_NODES("this is the port for other nodes; use the client port, the last part of host:peerPort:clientPort");
 
     private final String text;

@@ -33,7 +33,7 @@ public final class EntryFrame {
     /** Byte order of every field. */
     public static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    /** The highest value, in bytes, that the setting for the maximum command length may have. */
+    /** Upper limit for the configurable maximum length of a command, in bytes. */
     public static final int MAX_COMMAND_LENGTH = 8 << 20;
     /**
      * Length of the longest payload, which is the longest command plus its header. It does not depend on a node's settings, because every
@@ -68,7 +68,7 @@ public final class EntryFrame {
         return align(HEADER_LENGTH + payloadLength);
     }
 
-    /** Returns the length of the longest payload whose frame has at most {@code length} bytes in the log. */
+    /** Returns the maximum payload length for a frame that may take up to {@code length} bytes in the log. */
     public static int longestPayload(final int length) {
         return length / ALIGNMENT * ALIGNMENT - SEAL_LENGTH - HEADER_LENGTH;
     }

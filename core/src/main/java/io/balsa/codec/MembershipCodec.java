@@ -79,7 +79,7 @@ public final class MembershipCodec {
     }
 
     /**
-     * Reads a change. Fields that a newer version of the schema added are skipped.
+     * Reads a change. Skips fields that were added in a newer version of the schema.
      *
      * @param length length of the payload in bytes
      * @throws IllegalArgumentException if the bytes are not a membership entry that this version supports

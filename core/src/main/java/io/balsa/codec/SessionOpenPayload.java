@@ -6,16 +6,16 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes two parts of a {@code SessionOpenEntry} that Balsa's first release did not write. The limit for the size of responses
- * is at the end of the SBE block (the fixed-length fields). The name of the session's owner is stored after the block. A session without an
- * owner has no bytes after the block.
+ * Encodes and decodes two parts of a {@code SessionOpenEntry}: the size limit for responses, and the owner of the session. Balsa's first
+ * release wrote neither part. The limit is at the end of the SBE block (the fixed-length fields). The name of the session's owner is stored
+ * after the block. A session without an owner has no bytes after the block.
  *
  * <pre>
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So the leader writes an unconditional limit
- * only if all members support limits. A {@link #conditional} limit takes effect only if an earlier entry has already set a limit.
+ * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So if any member may run that release, the
+ * leader marks the limit as {@link #conditional}. A conditional limit takes effect only if an earlier entry has already set a limit.
  *
  * <p>Threading: stateless.
  */

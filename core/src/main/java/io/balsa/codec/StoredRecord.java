@@ -8,8 +8,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A message of the storage schema in a file. It fits into one sector, so it is either written completely, or a reader detects that it is
- * damaged. It starts with the same header as a message on a connection.
+ * A message that is stored in a file, encoded with the storage schema. It fits into one sector, so it is either written completely, or a
+ * reader detects that it is damaged. It starts with the same header as a message on a connection.
  *
  * <pre>
  *   0        4        8                16                        512

@@ -23,7 +23,7 @@ final class ElectionTimer {
 
     /**
      * Changes the minimum and maximum of the timeout, and picks a new random timeout. The old timeout must not stay in use: it may be
-     * below the new minimum, and a lease relies on that minimum. Messages from a leader would not replace the old timeout.
+     * below the new minimum, and a lease relies on that minimum. Messages from a leader reset only the elapsed time, not the timeout.
      */
     void configure(final int least, final int most) {
         leastTicks = least;

@@ -3,8 +3,8 @@ package io.balsa.consensus;
 /**
  * Receives entries from the leader and acknowledges them when they are durable (paper, 5.3).
  *
- * <p>The acknowledged index is computed: it is the highest index that matches the leader's log and is durable on this node. So one answer
- * covers all appends since the previous answer, and an answer is sent only after the sync.
+ * <p>The acknowledged index is the highest index that matches the leader's log and is durable on this node. So one answer covers all
+ * appends since the previous answer, and an answer is sent only after the sync.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -58,9 +58,9 @@ final class Follower {
     }
 
     /**
-     * Forgets the read round, and the index up to which this log matches the leader's log. While the connection was broken, the leader may
-     * have lost its disk and been elected again in the same term. The leader would then mistake old answers for answers to its new entries
-     * and rounds.
+     * Forgets the read round, and the index up to which this log matches the leader's log. Called for a new leader, and when the connection
+     * to the leader breaks. While disconnected, the leader may lose its disk and be elected again in the same term. The leader would then
+     * mistake old answers for answers to its new entries and rounds.
      */
     void forgetAnswers() {
         matchedIndex = 0;
@@ -355,9 +355,9 @@ final class Follower {
     }
 
     /**
-     * Returns the index of the first entry of an append that the log does not have, 0 for none. The log is truncated only from there on
-     * (paper, figure 2, "Receiver implementation", 3). A late or repeated append must not remove later entries, which may already be
-     * acknowledged.
+     * Compares an append with the log. Returns the index of the first entry that the log lacks, or 0 if the log has all entries. The log is
+     * truncated only from there on (paper, figure 2, "Receiver implementation", 3). A late or repeated append must not remove later
+     * entries, which may already be acknowledged.
      */
     private long firstMissing(final long firstIndex, final long lastIndex, final long entriesTerm) {
         final TermTable terms = state.terms();

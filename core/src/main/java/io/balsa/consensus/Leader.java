@@ -13,7 +13,8 @@ import io.balsa.consensus.progress.ProgressTracker;
  * has stored it durably (paper, 5.3 and 5.4).
  *
  * <p>The leader sends entries before its own sync has finished. The leader's own log counts for a commit only up to its durable index
- * (dissertation, section 10.2.1). At each drain, {@link Replication} computes the messages from each {@link Progress}.
+ * (dissertation, section 10.2.1). Messages are not queued. Whenever the owner collects the outputs with {@code Raft.drain},
+ * {@link Replication} computes the messages for each follower from that follower's {@link Progress}.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -65,8 +66,8 @@ final class Leader {
     }
 
     /**
-     * Ends the leadership of this node. Rejects all reads that can no longer be confirmed. Removes the first entry of the term if no drain
-     * has reported it yet, because that entry was then never written to a log.
+     * Ends the leadership of this node. Rejects all reads that can no longer be confirmed. Removes the first entry of the term if
+     * {@code Raft.drain} has not reported it yet. In that case, the entry was never written to a log.
      */
     void stop() {
         if (termStartOwed) {
@@ -375,9 +376,9 @@ final class Leader {
      * Returns whether the target of a transfer can start its election. Usually the target must have the whole log. After a broken
      * connection, the target must acknowledge its entries again, because it may have lost some.
      *
-     * <p>If the transfer does not require the target to have the whole log, the target may have a full disk and be unable to acknowledge.
-     * So the leader does not wait for an acknowledgement. It only sends the target a heartbeat before the request to start an election.
-     * If the target has lost entries, it learns this from the heartbeat, and does not start an election.
+     * <p>Some transfers do not require the whole log. The target of such a transfer may have a full disk and be unable to acknowledge
+     * entries. So the leader does not wait for an acknowledgement. It only sends the target a heartbeat before the request to start an
+     * election. If the target has lost entries, it learns this from the heartbeat, and does not start an election.
      */
     private boolean isReady(final int targetSlot) {
         if (targetSlot < 0) {

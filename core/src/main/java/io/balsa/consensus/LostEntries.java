@@ -27,13 +27,13 @@ package io.balsa.consensus;
  * 1. The leader may have counted this node's acknowledgements when it committed those entries. Fetching only the entries that are known to
  * be lost is not sufficient, because the node may have acknowledged more.
  *
- * <p>Step 2 does not wait for the reported index of the loss, because the log of an idle cluster may never reach it. The lost entries may
- * have been uncommitted, or they may belong to another start of the cluster. There is one exception: the node may find a stored index of a
- * loss when it starts. Step 2 then waits for that index, but only while the node stays in the term in which it started. The leader of that
- * term may still receive an old acknowledgement.
+ * <p>Step 2 does not wait until the log reaches the index of the last lost entry, because the log of an idle cluster may never reach it.
+ * The lost entries may have been uncommitted, or they may belong to an unrelated log that was created separately. There is one exception:
+ * the node may have stored that index before a restart. Step 2 then waits for the stored index, but only while the node stays in the term
+ * in which it started. The leader of that term may still receive an old acknowledgement.
  *
- * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
- * In the other cases, a leader or another member reports how much of the log this node once had.
+ * <p>A node cannot detect by itself that it has lost entries. After a repair, the caller reports the loss with
+ * {@link RecoveredState#votingFrom}. In the other cases, a leader or another member reports how much of the log this node once had.
  *
  * <p>Suppose that a majority of the nodes has lost only the newest entries. Then perhaps no member knows that these nodes had those
  * entries. But a member may know that the entries are committed. So a node never votes for a candidate whose log ends before a commit index
@@ -50,7 +50,7 @@ final class LostEntries {
     private final RaftState state;
     private final ReadIndexQueue reads;
 
-    /** Index of the loss that was stored when this node started. It is 0 if there was none, or if it no longer counts. */
+    /** Index of the last lost entry, as read from disk at startup. It is 0 if none was stored, or if it no longer counts. */
     private long storedIndex;
 
     /** Minimum index that must be committed and durable here before this node may vote, 0 if it has lost nothing. */
@@ -106,9 +106,9 @@ final class LostEntries {
     }
 
     /**
-     * Like {@link #onReported}, for a report of committed entries that any member may send. Such a report is ignored after step 1, because
-     * the confirmed commit index covers all committed entries that this node has lost. A higher index belongs to another start of the
-     * cluster, and an idle log would never reach it.
+     * Like {@link #onReported}, but the report is about committed entries, and any member may send it. Such a report is ignored after step
+     * 1, because the confirmed commit index covers all committed entries that this node has lost. A higher index comes from an unrelated
+     * log that was created separately. The log of an idle cluster would never reach that index.
      */
     boolean onRecalled(final long index) {
         return !isLeaderConfirmed && onReported(index);

@@ -28,8 +28,8 @@ final class PeerReads {
     void onRequest(final int peerId, final long readId, final boolean unanimous) {
         final Slot slot = slotOf(peerId);
         if (!unanimous && slot.begunReadId != 0 && slot.isUnanimous) {
-            // The follower is no longer silent, for example after a restart with its intact directory. Discard its old
-            // request, which would block its reads while any voter is down.
+            // The follower no longer needs confirmation by all voters, for example because it restarted with an intact
+            // directory. Discard its old request, which would block its reads while any voter is down.
             slot.begunReadId = 0;
             begunCount--;
         }
@@ -120,8 +120,8 @@ final class PeerReads {
     }
 
     /**
-     * Returns a mask of the members that have lost entries and wait until the leader is confirmed, see {@link LostEntries}. These members
-     * answer no requests, and cannot use earlier votes to win an election.
+     * Returns a bit mask of the silent members. A silent member has lost entries, and is waiting for the other voters to confirm the leader
+     * (see {@link LostEntries}). It answers no requests, and cannot win an election with votes that it received earlier.
      */
     private long silentMask(final ProgressTracker tracker) {
         long mask = 0;

@@ -12,7 +12,7 @@ package io.balsa.consensus;
  */
 final class PeerReplies {
     /**
-     * A special value for the hint index in a rejected append at index 0. It tells the leader that this node is still receiving a long
+     * A special hint index, sent in an append reply that rejects index 0. It tells the leader that this node is still receiving a long
      * message, and expects to have room for it. Leaders that run an older release ignore the hint.
      */
     static final long RECEIVING_HINT = 1;
@@ -54,15 +54,15 @@ final class PeerReplies {
     /**
      * Stores an answer that reports this node's term to a leader or candidate of an older term. Without this answer, a node with a higher
      * term could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is
-     * sent as a rejected append at index 0. It has no effect if the receiver has become leader of the newer term in the meantime.
+     * sent as an append reply that rejects index 0. It has no effect if the receiver has become leader of the newer term in the meantime.
      */
     void oweStaleTermReply(final int peerId) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM);
     }
 
     /**
-     * Stores an answer that only shows the leader that this node still follows it. It is sent as a rejected append at index 0, which the
-     * leader otherwise ignores.
+     * Stores an answer that only shows the leader that this node still follows it. It is sent as an append reply that rejects index 0. The
+     * leader does not treat this reply as a real rejection.
      *
      * @param hasRoom whether a long message is arriving from the leader, and the node expects to have room for it
      */

@@ -15,9 +15,9 @@ package io.balsa.consensus;
  *                   valid only up to index 2
  * </pre>
  *
- * <p>A truncation cuts off all earlier runs at the last remaining entry, because new entries will reuse the indexes of the removed entries.
- * A late report about the removed entries must not make the new entries count as durable. Otherwise, a follower could acknowledge an entry
- * that is lost in a crash, and a leader could count that entry for a commit.
+ * <p>After a truncation, all earlier runs are valid only up to the last remaining entry, because new entries will reuse the indexes of the
+ * removed entries. A late report about the removed entries must not make the new entries count as durable. Otherwise, a follower could
+ * acknowledge an entry that is lost in a crash, and a leader could count that entry for a commit.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -104,8 +104,8 @@ public class Raft {
     }
 
     /**
-     * Requests a linearizable read (dissertation, 6.4). A follower asks its leader. The result is {@link RaftOutput#onReadReady} or
-     * {@link RaftOutput#onReadRefused}. Each result covers all reads up to the number that it reports.
+     * Requests a linearizable read (dissertation, 6.4). A follower asks its leader. A later drain calls {@link RaftOutput#onReadReady} or
+     * {@link RaftOutput#onReadRefused}. Both report a read number, and apply to all pending reads up to that number.
      *
      * @return number of the read, which increases with each read, or {@link Refusal#NO_LEADER}
      */
@@ -144,19 +144,19 @@ public class Raft {
         return isLeader() ? roles.leader().transferTo(targetId, true) : Refusal.NOT_LEADER;
     }
 
-    /** Makes a leader a follower, for example because its disk is too slow. */
+    /** If this node is the leader, it becomes a follower. Used, for example, when its disk is too slow. */
     public void stepDown() {
         if (isLeader()) {
             roles.becomeFollower(state.term(), 0);
         }
     }
 
-    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it has no leader, or leases are on. */
+    /** Makes a follower forget its leader, so that it can vote for another node. Returns false if it has no leader, or leases are on. */
     public boolean forgetLeader() {
         return roles.forgetLeader();
     }
 
-    /** Changes settings while the node runs, except {@code nodeId}. {@code seed} and {@code firstReadId} have no effect. */
+    /** Changes settings while the node runs. {@code nodeId} must stay the same. {@code seed} and {@code firstReadId} are ignored. */
     public void configure(final RaftConfig config) {
         state.configure(config);
         roles.timer().configure(config.electionTicks(), config.maxElectionTicks());
@@ -263,7 +263,7 @@ public class Raft {
         state.endSnapshot(Long.MAX_VALUE);
     }
 
-    /** Handles a member's report that {@code index} is committed. This node then votes for no candidate whose log ends earlier. */
+    /** Handles a member's report that {@code index} is committed. This node then rejects candidates whose log ends before that index. */
     public void onCommittedElsewhere(final long index) {
         roles.lostEntries().onCommittedElsewhere(index);
     }
