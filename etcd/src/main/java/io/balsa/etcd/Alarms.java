@@ -62,8 +62,8 @@ final class Alarms {
     }
 
     /**
-     * Sends a command only if the store has this alarm. A node with a full disk would reject the command, so the request would fail
-     * although there is nothing to disarm.
+     * Disarms an alarm. Sends no command if the store does not have this alarm. A node with a full disk would reject that needless command,
+     * and the request would fail.
      */
     private CompletableFuture<AlarmResponse> disarm(final StoreAccess access, final AlarmRequest request) {
         return raised().thenCompose(list -> request.alarm() == AlarmType.NOSPACE

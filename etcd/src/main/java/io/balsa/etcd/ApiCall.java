@@ -22,8 +22,8 @@ interface ApiCall<A> {
     default void markReadOnly() {}
 
     /**
-     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. If the client has set a
-     * deadline, the call still ends at that deadline. Only the handler may call this method, and only before the handler returns.
+     * Declares that a unary call may wait for an unlimited time. The call must not keep its request in memory while it waits. If the client
+     * has set a deadline, the call still ends at that deadline. Only the handler may call this method, and only before the handler returns.
      */
     default void expectLongWait() {}
 

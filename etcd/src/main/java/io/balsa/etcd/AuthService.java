@@ -200,8 +200,8 @@ final class AuthService {
     }
 
     /**
-     * Returns the caller's own user and roles if they include the requested user or role. Otherwise, reads all users and roles; this
-     * requires the role root.
+     * Returns only the caller's own user and roles, if the caller asks about that user or one of those roles. Otherwise, reads all users
+     * and roles; this requires the role root.
      */
     private static KvRights readable(final KvUsers users, final Predicate<KvRights> isEnough) {
         final KvRights own = users.readOwn();

@@ -9,7 +9,7 @@ import org.agrona.BufferUtil;
 
 /**
  * Checks at the start that the node has direct memory left for clients. The buffers of connections are allocated later. Without this check,
- * the port would be open, but no request would get an answer.
+ * a node with too little memory would open its port, but answer no request.
  *
  * <p>For this check, the memory of the store counts as free. The reason is that a node with a full store must still start, so that
  * clients can delete keys.
@@ -41,7 +41,7 @@ final class DirectMemoryCheck {
         try {
             access = new NodeStoreAccess(node);
         } catch (final OutOfMemoryError e) {
-            // Check the free memory: Java also throws this error if it cannot create a thread.
+            // Java also throws this error if it cannot create a thread. So check whether memory is really the cause.
             throw StateMemory.freeBytes() < neededBytes
                     ? tooLittle(neededBytes, e)
                     : new IllegalStateException(e.getMessage(), e);
@@ -52,8 +52,8 @@ final class DirectMemoryCheck {
             final long freeBytes = StateMemory.freeBytes();
             final long missingBytes = neededBytes - store.reservedBytes();
             if (missingBytes > Math.max(0, freeBytes)) {
-                // Unused buffers may still hold the missing memory. Try to allocate it: this makes the JVM collect
-                // those buffers.
+                // Buffers that are no longer used may still occupy memory. Try to allocate the missing bytes: this
+                // makes the JVM free those buffers.
                 BufferUtil.free(ByteBuffer.allocateDirect((int) Math.min(Integer.MAX_VALUE, missingBytes)));
             }
             return access;

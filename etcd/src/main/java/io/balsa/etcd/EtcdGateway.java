@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * A gateway that serves clients of etcd with etcd's API. The setting {@code etcd.port} of a node starts it.
+ * A gateway that offers etcd's API, so that clients of etcd can use the store. The setting {@code etcd.port} of a node starts it.
  *
  * <p>Threading: any thread.
  */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpDetector extends ByteToMessageDecoder {
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
 
-    /** A connection that sends nothing for this time is closed. */
+    /** A new connection is closed if its first bytes do not arrive within this time. */
     private static final int TIMEOUT_S = 120;
 
     private final Consumer<Channel> grpc;

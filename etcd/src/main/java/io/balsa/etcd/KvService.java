@@ -171,8 +171,8 @@ final class KvService {
     }
 
     /**
-     * Executes a transaction that may write. If the records of its result cannot be read afterwards, the error must not look like a
-     * rejection. Otherwise, the client would repeat the write.
+     * Executes a transaction that may write. Reading the records of the result can fail after the transaction was executed. That error must
+     * not look like a rejection, because the client would then repeat the write.
      */
     static CompletableFuture<KvTxnResult> write(final StoreAccess access, final KvTxn transaction) {
         return access.command(transaction.toCommand()).thenCompose(response -> {

@@ -29,8 +29,8 @@ import java.util.concurrent.CompletionStage;
  * clients wait.
  *
  * <p>All calls with the same lease use the same key, even on different nodes. Each call writes the key, even if it exists. A failed call
- * deletes the key only if no other call has written it afterwards. Otherwise, a cancelled call could release the lock that its retry has
- * acquired.
+ * deletes the key, unless a later call has written the key again. Without this rule, a cancelled call could release the lock that its
+ * retry has acquired.
  *
  * <p>Threading: any thread.
  */

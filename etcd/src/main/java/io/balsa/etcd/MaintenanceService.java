@@ -114,7 +114,7 @@ final class MaintenanceService {
 
     private CompletableFuture<HashKvResponse> hash(final StoreAccess access, final HashKvRequest request) {
         return contentHash(access, request.revision()).thenCombine(state(), (result, state) -> {
-            // etcd can still read the revision of its last compaction, but refuses to hash it.
+            // Like etcd, refuse to hash the records at the revision of the last compaction, although they are readable.
             if (request.revision() > 0 && request.revision() == state.compactedRevision()) {
                 throw EtcdError.COMPACTED.exception();
             }

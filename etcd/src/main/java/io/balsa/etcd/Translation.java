@@ -125,8 +125,8 @@ final class Translation {
 
     /**
      * Returns whether etcd applies the limit before it sorts. etcd does so if a request has a limit and a sort target, but no sort order
-     * and no revision bounds. etcd then reads the first {@code limit + 1} keys, and sorts only these. The values are then read even if the
-     * client only wants the keys, because the sort may need them.
+     * and no revision bounds. etcd then reads the first {@code limit + 1} keys, and sorts only these. The sort may need the values. So in
+     * this case the gateway reads the values even if the client wants only the keys.
      */
     static boolean isSortedAfterLimit(final RangeRequest request) {
         return request.limit() > 0

@@ -61,7 +61,7 @@ final class TxnChecks {
         for (final Compare compare : transaction.compare()) {
             checkKey(compare.key());
         }
-        // A nested transaction gets a lower limit: the limit of this transaction minus its count of operations.
+        // A nested transaction gets a lower limit: maxOperations minus the length of the longest list above.
         transaction.success().forEach(operation -> checkOperation(operation, maxOperations - count));
         transaction.failure().forEach(operation -> checkOperation(operation, maxOperations - count));
     }

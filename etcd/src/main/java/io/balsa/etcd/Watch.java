@@ -147,7 +147,7 @@ final class Watch implements KvWatcher {
                 .previous();
     }
 
-    /** Returns the responses for the events. There are several only if one response would be too long, and the client accepts fragments. */
+    /** Returns the responses for the events. If the client accepts fragments, a response that would be too long is split into several. */
     private List<WatchResponse> responses(final List<Event> events, final long revision) {
         final List<WatchResponse> responses = new ArrayList<>();
         int first = 0;

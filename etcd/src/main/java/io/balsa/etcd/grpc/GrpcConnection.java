@@ -55,8 +55,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
     /**
-     * A client is disconnected if it leaves more than this many bytes unread. Only control frames, such as answers to pings, can reach
-     * this limit, because the answers of calls are held back until the client reads.
+     * A client is disconnected if it leaves more than this many bytes unread. Only control frames, such as answers to pings, can add up
+     * to this limit. The answers of calls cannot, because they are held back until the client reads.
      */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
