@@ -2,10 +2,13 @@ package io.balsa.simulation;
 
 import static io.balsa.simulation.StoryCluster.MOMENT_MS;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ReadMode;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.SimDisk;
 import io.balsa.node.NodeSetting;
 import io.balsa.simulation.StoryNode.Part;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -15,6 +18,8 @@ final class EmptyNodeStories {
     private static final int ENTRIES = 3 * StoryNode.SNAPSHOT_ENTRIES / 2;
     /** {@link #ENTRIES} of this length fit into one message. */
     private static final int SHORT_BYTES = 64;
+    /** Number of one-way trips over a slow link after which a recovering node must have its confirmation. */
+    private static final int SLOW_LEGS = 40;
 
     private EmptyNodeStories() {}
 
@@ -207,6 +212,26 @@ final class EmptyNodeStories {
         electWithFirstNode(cluster, 4, 5);
     }
 
+    /** Like {@link #lossOfAnotherLogIsReportedTwice}, but the second report has a higher index. It comes from an even older log. */
+    static void higherLossIsReportedLate(final StoryCluster cluster) {
+        cluster.start(1, 2, 3);
+        cluster.elect(2, 1, 3);
+        cluster.commit(2, cluster.random().between(70, 90), 1, 3);
+        cluster.pass(2 * StoryNode.TIMEOUT_MS);
+        final SimDisk oldestDisk = cluster.node(2).disk();
+        IntStream.of(1, 2, 3).forEach(id -> empty(cluster, id));
+        reportLossOfAnotherLog(cluster);
+        cluster.network().hold(1, 3, true);
+        emptyTheReporter(cluster);
+
+        cluster.node(2).restartWith(oldestDisk);
+        cluster.pass(MOMENT_MS);
+        cluster.network().hold(1, 3, false);
+        cluster.commit(3, 1, 1, 4, 5);
+
+        electWithFirstNode(cluster, 4, 5);
+    }
+
     /** Node 1 restarts with the loss that node 2 reported. The stored index may keep it from voting only until the term ends. */
     static void lossOfAnotherLogIsStored(final StoryCluster cluster) {
         reportLossOfAnotherLog(cluster);
@@ -261,6 +286,57 @@ final class EmptyNodeStories {
         cluster.pass(MOMENT_MS);
         cluster.elect(nodeId, 1, voterId);
         cluster.commit(nodeId, 1, 1, voterId);
+    }
+
+    /** Node 2 loses its disk while each round trip between the leader and node 5 takes two election timeouts. */
+    static void voterConfirmsSlowly(final StoryCluster cluster) {
+        final StoryNode emptied = cluster.node(2);
+        cluster.node(5).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        leadAll(cluster);
+        cluster.network().hold(5, 1, true);
+        emptied.restartWith(new SimDisk());
+        cluster.await("node 2 knows of its loss", () -> !emptied.raft().mayAnswer());
+
+        for (int leg = 0; !emptied.raft().mayAnswer(); leg++) {
+            SimViolation.require(leg < SLOW_LEGS, StoryCluster.PROPERTY, "node=2 stays silent");
+            cluster.network().hold(1, 5, leg % 2 == 0);
+            cluster.network().hold(5, 1, leg % 2 != 0);
+            cluster.pass(StoryNode.TIMEOUT_MS);
+        }
+
+        cluster.connectOnly(1, 2, 3, 4, 5);
+        cluster.commit(1, 1, 2, 3, 4, 5);
+    }
+
+    /** Node 2 starts with an empty disk while node 5 is down. It then gets its own disk back, and must answer queries again. */
+    static void intactDiskReturns(final StoryCluster cluster) {
+        final StoryClients clients = new StoryClients(cluster);
+        final StoryNode follower = cluster.node(2);
+        leadAll(cluster);
+        cluster.node(5).stop();
+        final SimDisk intact = follower.disk();
+        follower.restartWith(new SimDisk());
+        cluster.await("node 2 knows of its loss", () -> !follower.raft().mayAnswer());
+        cluster.pass(StoryNode.TIMEOUT_MS);
+
+        follower.restartWith(intact);
+        cluster.commit(1, 1, 2, 3, 4);
+        final CompletableFuture<byte[]> answer = clients.openInside(2, ClientConfig.builder())
+                .queryAsync(new byte[1], ReadMode.localWithin(Duration.ofSeconds(1)));
+
+        // After a longer wait, node 2 would reject the query, and the client would ask another node.
+        cluster.await(
+                "node 2 answers a query",
+                StoryNode.TIMEOUT_MS,
+                () -> answer.isDone() && !answer.isCompletedExceptionally());
+    }
+
+    /** Lets node 1 lead all nodes, and commit some entries. Each node then reports to the others how many it has. */
+    private static void leadAll(final StoryCluster cluster) {
+        cluster.start(1, 2, 3, 4, 5);
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);
+        cluster.pass(2 * StoryNode.TIMEOUT_MS);
     }
 
     private static void empty(final StoryCluster cluster, final int nodeId) {

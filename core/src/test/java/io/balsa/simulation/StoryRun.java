@@ -65,7 +65,10 @@ final class StoryRun {
             new Story("cut without new names", FullDiskStories::cutGetsNoNewName),
             new Story("full leader elected again", FullDiskStories::fullLeaderIsElectedAgain),
             new Story("only the full leader can win", FullDiskStories::onlyTheFullLeaderCanWin),
-            new Story("status after an answer", OperatorStories::statusIsReadAfterAnAnswer));
+            new Story("status after an answer", OperatorStories::statusIsReadAfterAnAnswer),
+            new Story("late report of a higher loss", EmptyNodeStories::higherLossIsReportedLate),
+            new Story("slow confirmation", EmptyNodeStories::voterConfirmsSlowly),
+            new Story("intact disk returns", EmptyNodeStories::intactDiskReturns));
 
     private final long seed;
     private long simulatedNs;
