@@ -60,8 +60,8 @@ public record SnapshotHead(
     /** Checks the ranges. */
     public SnapshotHead {
         if (index < 1 || term < 1 || sequence < 1) {
-            throw new IllegalArgumentException("index, term and sequence must be positive: index=" + index
-                    + ", term=" + term + ", sequence=" + sequence + ", min=1");
+            throw new IllegalArgumentException("index, term and sequence must be positive: index=" + index + ", term="
+                    + term + ", sequence=" + sequence + ", min=1");
         }
         if (!SnapshotConfig.isChunkLength(chunkLength)) {
             throw new IllegalArgumentException("chunk length out of range: chunkLength=" + chunkLength);

@@ -186,11 +186,7 @@ class HardStateFileTest {
         disk.damage(FILE, SLOT_LENGTH + 20, new byte[] {1, 2, 3, 4});
 
         assertThat(messageOf(() -> open(disk)))
-                .contains(
-                        "damaged",
-                        FILE.toString(),
-                        "expected=a term and a vote",
-                        "wrong checksums in both slots");
+                .contains("damaged", FILE.toString(), "expected=a term and a vote", "wrong checksums in both slots");
     }
 
     @Test
