@@ -11,7 +11,7 @@ public final class HarnessAllocation {
     public static final double LIMIT_BYTES = 0.01;
 
     /**
-     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
+     * Upper bound for the bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
      * value divided by the number of operations in an iteration. With more than 1024 operations, the limit is below the size of the
      * smallest object (16 bytes). So even one allocation per operation is detected. Only the benchmarks with the largest batches run fewer
      * than 1024 operations per iteration.
@@ -32,7 +32,7 @@ public final class HarnessAllocation {
         return !(record.allocatedBytesPerOp() < limitBytes(record, iterationMs));
     }
 
-    /** Returns the limit in bytes per operation. The limit depends on the time of an operation and the shortest length of an iteration. */
+    /** Returns the limit in bytes per operation. The limit depends on the number of operations that fit into {@code iterationMs}. */
     static double limitBytes(final MicroRecord record, final double iterationMs) {
         return Math.max(LIMIT_BYTES, HARNESS_BYTES / operations(record, iterationMs * NS_PER_MS));
     }

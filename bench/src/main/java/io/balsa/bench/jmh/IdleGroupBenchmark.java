@@ -29,7 +29,10 @@ public class IdleGroupBenchmark {
     private InProcessGroup group;
     private InProcessGroup silent;
 
-    /** Starts two groups of three members. The second group has a very long election timeout, so its members can tick without messages. */
+    /**
+     * Starts two groups of three members. The second group has a very long election timeout, so its members can tick for a long time
+     * without receiving a message.
+     */
     @Setup
     public void start() {
         group = new InProcessGroup(3, 0, false, config -> config.ticks(10 * heartbeatTicks, heartbeatTicks));

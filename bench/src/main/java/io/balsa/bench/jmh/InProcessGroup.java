@@ -25,7 +25,7 @@ final class InProcessGroup {
      * Starts the members and elects the first member as leader.
      *
      * @param payloadBytes size of each entry; 0 to store no bytes
-     * @param checked whether entries have a checksum that all other members check
+     * @param checked whether the leader adds a checksum to each entry and the followers check it
      */
     InProcessGroup(final int size, final int payloadBytes, final boolean checked) {
         this(size, payloadBytes, checked, config -> {});

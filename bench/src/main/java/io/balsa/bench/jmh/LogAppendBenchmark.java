@@ -24,10 +24,10 @@ import org.openjdk.jmh.annotations.TearDown;
  * Measures how long the consensus thread needs to append an entry. An append writes the frame, copies the payload, computes the CRC32C and
  * records the position. For comparison, a second benchmark does only the copy and the CRC32C.
  *
- * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, the benchmark
- * removes the buffered entries from the log. So the log does not grow during the measurement. The benchmark cycles through
- * the whole buffer for every entry size. Otherwise, small entries would stay in the processor's cache. Both benchmarks
- * process the same number of bytes.
+ * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, the benchmark removes the buffered
+ * entries from the log. So the log does not grow during the measurement. The benchmark fills the whole buffer even when the entries are
+ * small. If it used only a part of the buffer, that part would stay in the processor's cache. Both benchmarks process the same number of
+ * bytes.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -15,7 +15,7 @@ public final class PathOrder {
 
     private static final Pattern STEADY_NAME = Pattern.compile(STEADY);
 
-    /** The classes in display order. A method has its own entry if it is shown separately from its class. */
+    /** The classes in display order. The list also names each method that is shown separately from its class. */
     private static final List<String> PLACES = List.of(
             "RingBenchmark",
             "ProposeCommitBenchmark",

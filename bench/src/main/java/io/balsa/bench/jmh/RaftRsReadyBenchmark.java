@@ -10,10 +10,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Counterpart of raft-rs's {@code RawNode::ready}. The benchmark of raft-rs collects the pending work after the only member
- * of a group has appended and committed 100 entries. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work. The
- * score also includes the earlier steps: proposing the entries, the first drain, and the acknowledgement of the write. Balsa
- * has no queue of messages, so this benchmark leaves out the messages that raft-rs collects.
+ * Counterpart of raft-rs's {@code RawNode::ready}. The benchmark of raft-rs uses a group with one member. After that member has appended
+ * and committed 100 entries, the benchmark collects the pending work. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work.
+ * The score also includes the earlier steps: proposing the entries, the first drain, and the acknowledgement of the write. Balsa has no
+ * queue of messages, so this benchmark leaves out the messages that raft-rs collects.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

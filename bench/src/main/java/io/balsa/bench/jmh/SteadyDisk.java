@@ -12,8 +12,8 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * The machine's file system, except for syncs: each sync costs a fixed amount of processor time. The duration of a real sync depends on the
- * device and its other users, and can vary by a factor of ten. With that noise, a comparison of two builds would not detect that one build
- * syncs slightly more often.
+ * device and on other programs that use it. The duration can vary by a factor of ten. With that noise, a comparison of two builds would not
+ * detect that one build syncs slightly more often.
  */
 final class SteadyDisk implements Disk {
     /**

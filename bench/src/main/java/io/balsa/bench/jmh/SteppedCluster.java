@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * A cluster whose nodes run in turns on one thread. Each node is complete, with rings, consensus, log, transport and state
  * machine. Time is simulated, so a slow machine never causes an election.
  *
- * <p>Threading: one thread. After the first election, only snapshots allocate memory. They stay enabled, because they limit the size of the
- * log.
+ * <p>Threading: one thread. After the first election, only snapshots allocate memory. Snapshots stay enabled, because they limit the size
+ * of the log.
  */
 final class SteppedCluster implements AutoCloseable {
-    /** Simulated time for one duty cycle of each node. A consensus tick of 10 ms has 500 duty cycles. */
+    /** Simulated time for one duty cycle of each node. Each node runs 500 duty cycles in one consensus tick of 10 ms. */
     private static final long NS_PER_CYCLE = 20_000;
     /** Maximum number of duty cycles to wait for a result. It equals one minute of simulated time. */
     private static final int MAX_CYCLES = 3_000_000;

@@ -45,7 +45,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
         this.payloadBytes = payloadBytes;
     }
 
-    /** Returns the node's client, which exists after the node was created. */
+    /** Returns the node's client. Create the node before you call this method. */
     RingClient port() {
         return Objects.requireNonNull(port);
     }

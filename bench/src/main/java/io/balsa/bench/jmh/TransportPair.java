@@ -49,8 +49,8 @@ final class TransportPair implements AutoCloseable {
     private final PeerPublisher replies;
 
     /**
-     * The time that the transports see. This time stops advancing once the transports are connected, because a comparison of two builds
-     * pauses this process. With the real time, the transports would close the silent connection after a long pause, and lose a message.
+     * The time that the transports see. This time stops advancing once the transports are connected. A comparison of two builds pauses this
+     * process. With a real clock, the transports would close the silent connection after a long pause, and lose a message.
      */
     private long nowNs;
 

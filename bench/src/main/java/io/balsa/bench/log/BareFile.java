@@ -7,14 +7,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A preallocated file with the length of a log segment. A minimal loop writes this file repeatedly from start to end, and the benchmark
- * compares the speed of the log with that loop. Threading: one owner.
+ * A preallocated file with the length of a log segment. A minimal loop writes this file repeatedly from start to end. The benchmark
+ * compares the speed of the log with the speed of that loop. Threading: one owner.
  */
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;
     /**
-     * The file is first filled in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in the
-     * units in which it was written.
+     * The file is first filled in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in
+     * blocks of the size that was used to write it.
      */
     private static final int LAYING_BYTES = 16 * 1024;
 

@@ -49,7 +49,7 @@ public final class BenchLog implements AutoCloseable {
         return log;
     }
 
-    /** Returns the payload of every entry. */
+    /** Returns the payload, which is the same for all entries. */
     public UnsafeBuffer payload() {
         return payload;
     }

@@ -93,7 +93,10 @@ public final class ReadComparison implements AutoCloseable {
         return sum;
     }
 
-    /** Computes a CRC32C for every entry of the segment, without the entry's checksum field. The result is not compared with that field. */
+    /**
+     * Computes a CRC32C for every entry of the segment. The CRC32C covers all bytes of the entry except its checksum field. This method
+     * does not compare the result with that field.
+     */
     public long makeChecksums() {
         long sum = 0;
         for (int i = 1; i <= entries; i++) {

@@ -103,8 +103,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Waits until the sync thread has started to sync the entries of the waiting writers. Only then do the other writers, whose entries
-     * have just become durable, append again. In a node, these steps happen in the same order.
+     * Waits until the sync thread has started to sync the entries of the waiting writers. The entries of the other writers have just become
+     * durable. Those writers append again only after this sync has started. In a node, these steps happen in the same order.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {
@@ -131,8 +131,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that a given sync of the last {@link #write} made durable. The first sync has the number 0, but the
-     * argument must be at least 1.
+     * Returns the number of entries that a given sync of the last {@link #write} made durable. Syncs are numbered starting at 0. The
+     * argument must be at least 1, because the method also needs the last index of the previous sync.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);

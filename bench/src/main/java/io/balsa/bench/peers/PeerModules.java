@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 
 /** The adapter modules of other systems. Each folder of {@code peers/} with a {@code pom.xml} is a module, named after its system. */
 public final class PeerModules {
-    /** Name of Balsa's key-value store with the gateway for clients of etcd. Its adapter is in the module of {@link #ETCD}. */
+    /**
+     * Name of the system that consists of Balsa's key-value store and its gateway for etcd clients. Its adapter is in the module of
+     * {@link #ETCD}.
+     */
     public static final String GATEWAY = "gateway";
 
     /** Name of etcd. */
@@ -77,7 +80,7 @@ public final class PeerModules {
         final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
             progress.accept("building " + FOLDER + "/" + system
-                    + " (about 20 s); the first build takes longer, because Maven downloads the system");
+                    + " (about 20 s); the first build takes longer, because Maven downloads its dependencies");
             build(system);
         }
         return ForeignText.read(built).strip();

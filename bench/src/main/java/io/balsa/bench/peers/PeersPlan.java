@@ -25,8 +25,8 @@ public record PeersPlan(
         List<PeerLoad> loads,
         double seconds) {
     /**
-     * Total warm-up time of all loads before the first measurement. On two cores, the JVMs of three nodes need about this long to compile
-     * their code.
+     * Length of the warm-up before the first measurement. This time is divided among the loads. On two cores, the JVMs of three nodes need
+     * about this long to compile their code.
      */
     static final double FIRST_WARMUP_SECONDS = 20;
 
@@ -35,7 +35,7 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     private static final double START_SECONDS = 6;
 
-    /** Approximate speed at which a system writes its log before a measurement of recovery. */
+    /** Approximate speed at which a system writes the log for a recovery benchmark. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
     /** Approximate speed at which a system fills a key-value store. */

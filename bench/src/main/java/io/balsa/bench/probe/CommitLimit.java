@@ -5,9 +5,9 @@ package io.balsa.bench.probe;
  * the leader, plus the second fastest of three syncs. The second fastest sync decides the time, because a commit waits for
  * two disks out of three. For a follower's sync, a round trip between leader and follower is added.
  *
- * <p>This time is called the limit. It is computed from medians, and from round trips between threads that sleep until a message arrives.
- * So the limit is a typical time, and not a strict lower bound. A single command can be faster if its syncs were faster than the median, or
- * if a thread was already awake.
+ * <p>This time is called the limit. It is computed from medians. The round trips are measured between threads that sleep until a message
+ * arrives. So the limit is a typical time, and not a strict lower bound. A single command can be faster if its syncs were faster than the
+ * median, or if a thread was already awake.
  *
  * @param ownDiskNs limit if each node had its own disk like this one, in nanoseconds
  * @param sharedDiskNs limit with three nodes on this disk, as in a cluster on one machine, in nanoseconds; reports show latencies as

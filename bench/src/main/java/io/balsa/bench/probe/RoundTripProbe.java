@@ -12,8 +12,8 @@ import java.nio.channels.SocketChannel;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the round trip of a message over loopback TCP between two threads with blocking reads and writes. This is the cheapest way to
- * pass a message to a sleeping thread and back.
+ * Measures the round trip of a message between two threads, over loopback TCP. The threads use blocking reads and writes. This is the
+ * cheapest way to pass a message to a sleeping thread and back.
  */
 public final class RoundTripProbe {
     private final int messageBytes;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether the machine pauses threads that keep the cores busy. To imitate nodes under load, one thread per core runs a busy loop,
- * and another thread syncs the disk. An idle machine does not show these pauses (stalls). A host that limits processor time pauses only
- * programs that use much of that time.
+ * and another thread syncs the disk. An idle machine does not show these pauses (stalls), because a host that enforces a CPU quota pauses
+ * only busy programs.
  */
 public final class StallProbe {
     /** Shortest pause that counts as a stall. Shorter pauses are normal, because threads share cores on every system. */

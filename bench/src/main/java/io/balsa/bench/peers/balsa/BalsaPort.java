@@ -15,13 +15,12 @@ import org.jspecify.annotations.Nullable;
  * sequence numbers both increase by one with each command, so the tag of a reply can be computed from its sequence number.
  */
 final class BalsaPort implements PeerClient, ReplyHandler {
-    /**
-     * Limit for the outstanding commands of all clients together. For large commands, the clients also get a larger buffer than the
-     * default.
-     */
+    /** Limit for the outstanding commands of all clients together. */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
+    /** The buffers of all clients together have room for at least this many commands. So large commands get larger buffers. */
     private static final int RETAINED_COMMANDS = 512;
+
     private static final int LEAST_RETAINED_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 256 << 10;
     /** {@code MAX_OUTSTANDING} is divided among the clients, but each client may have at least this many outstanding commands. */
@@ -96,7 +95,7 @@ final class BalsaPort implements PeerClient, ReplyHandler {
         if (status != ResponseStatus.OK) {
             answers.onAnswer(tag, status.name());
         } else {
-            answers.onAnswer(tag, buffer.getLong(offset) == tag ? null : "this is the answer to another command");
+            answers.onAnswer(tag, buffer.getLong(offset) == tag ? null : "the answer belongs to another command");
         }
     }
 
@@ -107,7 +106,7 @@ final class BalsaPort implements PeerClient, ReplyHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        throw new IllegalStateException("no query was sent: sequence=" + sequence);
+        throw new IllegalStateException("got a query reply, but sent no query: sequence=" + sequence);
     }
 
     @Override

@@ -84,7 +84,7 @@ public record PeerSetup(
         return HOST + ":" + port(node, number);
     }
 
-    /** Returns one address for each node, separated by commas. {@code number} selects one of each node's ports, starting at 0. */
+    /** Returns one address for each node, separated by commas. {@code number} is the zero-based number of the port to use on each node. */
     public String addresses(final int number) {
         return IntStream.range(0, nodes).mapToObj(node -> address(node, number)).collect(Collectors.joining(","));
     }

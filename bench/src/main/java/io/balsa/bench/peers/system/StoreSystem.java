@@ -1,6 +1,6 @@
 package io.balsa.bench.peers.system;
 
-/** A system that is also a key-value store with etcd's API. Its keys are numbered from 0. Threading: one thread. */
+/** A system that is also a key-value store with etcd's API. Its keys have numbers, which start at 0. Threading: one thread. */
 public interface StoreSystem extends PeerSystem {
     /**
      * Writes the given number of keys, starting at key 0, and waits until they are stored.

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills the leader under load, and measures the time from the kill until the cluster answers a command that was sent after
- * the kill. Failed commands are not sent again.
+ * Kills the leader under load, and measures how long the cluster needs to answer again. The measurement ends at the first answer to a
+ * command that was sent after the kill. Failed commands are not sent again.
  *
  * <p>Threading: one thread.
  */

@@ -127,8 +127,8 @@ final class LoadMeter {
     }
 
     /**
-     * Returns one {@code CommandPort} for each thread of the load. There are no more threads than processors, because each thread may poll
-     * all the time.
+     * Returns one {@code CommandPort} for each thread of the load. The number of threads is limited to the number of processors, because
+     * each thread may poll all the time.
      */
     private static List<CommandPort> ports(final List<PeerClient> clients) {
         final int threads = Math.min(clients.size(), Runtime.getRuntime().availableProcessors());

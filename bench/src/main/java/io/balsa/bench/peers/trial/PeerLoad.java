@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param commandBytes size of each command
  * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
  *     until a new command is answered.
- * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. A load with this
- *     recovery measures only the time from the restart until a command is answered.
+ * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. If the size is above 0,
+ *     the load measures only the time from the restart until a command is answered.
  * @param store what the load does in a key-value store; null if the load sends plain commands. Each value in the store has
  *     {@code commandBytes} bytes.
  */

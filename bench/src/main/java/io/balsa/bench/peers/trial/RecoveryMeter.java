@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a log, kills all nodes, starts them again, and measures the time from that start until they answer a command. The
- * files are still in the page cache.
+ * Writes a log, kills all nodes, and restarts them. Measures the time from the restart until the cluster answers a command. The files are
+ * still in the page cache.
  *
  * <p>Threading: one thread.
  */
@@ -82,8 +82,8 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
                 }
                 client.poll(this, MAX_WAIT_NS);
                 if (System.nanoTime() - answeredNs > PATIENCE_NS) {
-                    throw new IllegalStateException("no command is answered: answered=" + answeredCount + ", failed="
-                            + failedCount + ", seconds=" + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NS));
+                    throw new IllegalStateException("timed out waiting for the next answer: answered=" + answeredCount
+                            + ", failed=" + failedCount + ", seconds=" + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NS));
                 }
             }
         }

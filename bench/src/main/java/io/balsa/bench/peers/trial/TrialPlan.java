@@ -7,7 +7,7 @@ import java.util.List;
  * The plan of a trial.
  *
  * @param system name of the system, spelled as on the command line
- * @param round number of the round, from 1
+ * @param round number of the round; the first round is 1
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge
  * @param loads loads to run, in this order
