@@ -163,7 +163,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         }
     }
 
-    /** Work to do on a warm cluster. */
+    /** Work that runs on a cluster after its warm-up. */
     private interface Trial<T> {
         T run(LoadPhases phases) throws IOException, InterruptedException;
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise. The noise sets the
  * margin that the effect must exceed. Each figure gets a verdict by the rule of {@link Question}. The objective is the figure that the
  * search tries to improve. The winner counts as better if the verdict on the objective is IMPROVED, no other verdict is REGRESSED, and none
- * of its trials failed. The other verdicts can reject the winner, but cannot make it count as better. So settings without any effect are
- * accepted with a probability of at most 2.5%.
+ * of the winner's trials failed. The other verdicts can reject the winner, but cannot make it count as better. So if the winner is in fact
+ * equal to the profile, it is accepted with a probability of at most 2.5%.
  *
  * @param verdicts the verdicts, starting with the verdict on the objective; empty if there were too few blocks
  * @param better whether the winner should replace the profile

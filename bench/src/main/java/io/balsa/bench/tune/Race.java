@@ -13,9 +13,9 @@ import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, the original profile
- * and every other candidate run once. After some rounds, a candidate that is significantly worse than the best one drops
- * out. This leaves time for more rounds with the remaining candidates.
+ * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, each candidate runs
+ * once, including the original profile. After some rounds, a candidate that is significantly worse than the best one drops out. This leaves
+ * time for more rounds with the remaining candidates.
  *
  * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so chance can affect which
  * candidate wins. That is acceptable, because the winner does not replace the profile yet. The next phase, the confirmation, makes that
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Race {
     private static final double CONFIDENCE = 0.8;
 
-    /** A failed trial gets the highest cost of its round, plus this penalty. It stands for a result that is twice as bad. */
+    /** A failed trial gets the highest cost of its round, plus this penalty. The penalty stands for a result that is twice as bad. */
     private static final double FAILED = Math.log(2);
 
     private final String base;

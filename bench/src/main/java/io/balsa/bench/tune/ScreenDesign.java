@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
  * changed in three of the six trials that change A, and in three of the six that do not. The effect of a factor is the mean of the six
  * trials with the change, minus the mean of the six without it. In this difference, the effects of all other factors cancel out.
  *
- * <p>The joint effects of pairs of factors do not cancel out. One third of each joint effect is added to the effect of every other factor.
- * Each block assigns the factors to random columns of the design, so that this error differs from block to block.
+ * <p>The joint effects of pairs of factors do not cancel out. If A and B have a joint effect, it causes an error in the estimated effects
+ * of all factors except A and B. The size of the error is one third of the joint effect. Each block assigns the factors to random columns
+ * of the design, so that this error differs from block to block.
  */
 final class ScreenDesign {
     /** Number of trials in a block. */
@@ -28,7 +29,7 @@ final class ScreenDesign {
 
     private ScreenDesign() {}
 
-    /** Returns whether a trial changes the factor that is assigned to the given column of the design. Both numbers start at 0. */
+    /** Returns whether a trial changes the factor that is assigned to the given column of the design. Both numbers are zero-based. */
     static boolean isChanged(final int trial, final int column) {
         return trial < COLUMNS && GENERATOR.charAt((column + trial) % COLUMNS) == '+';
     }

@@ -36,7 +36,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     /** If a change makes trials fail, it counts as having this effect: a result that is twice as bad. */
     private static final double FAILED = Math.log(2);
 
-    /** A change counts as the cause of failures if at least this many trials failed, and all of them contain the change. */
+    /** A change counts as the cause of failures if at least this many trials failed, and every failed trial contains the change. */
     private static final int NO_ACCIDENT = 3;
 
     /**

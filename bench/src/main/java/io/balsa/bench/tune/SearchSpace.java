@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * A profile, and the changes that a search may make to it on a machine.
  *
- * <p>The profile's current value of a setting is not tried again. Spinning threads are tried only if the machine has a core for each of
- * them. With fewer cores, the spinning threads of three nodes would block each other.
+ * <p>The alternatives for a setting never include the value that the profile already has. Spinning threads are tried only if the machine
+ * has a core for each of them. With fewer cores, the spinning threads of three nodes would block each other.
  *
  * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits for the disk.
  * There is no setting for the log's write method, because the log implements only the fastest one. {@link io.balsa.log} explains the

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One trial: a new cluster with a candidate's settings, and its results. This is a line of {@code trials.ndjson}.
  *
- * @param order number of the trial in the search, from 1
+ * @param order one-based position of the trial in the search
  * @param phase phase of the search
- * @param round round within the phase, from 1; the trials of a round ran directly after each other
+ * @param round one-based number of the round within the phase; the trials of a round ran directly after each other
  * @param candidate name of the candidate, or the name of the unchanged profile. In the confirmation phase, the unchanged profile runs twice
  *     in each round. The name of one of these two trials ends with {@code again}
  * @param changes changes to the profile; each key is the name of a factor

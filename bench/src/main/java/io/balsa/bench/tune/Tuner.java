@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for better settings in three phases. The screen estimates the effect of each change, and the race compares combinations of
  * changes. The confirmation compares the winner with the original profile.
  *
- * <p>The result depends only on the seed and the trials. Threading: one thread.
+ * <p>The result depends only on the seed and the measurements of the trials. Threading: one thread.
  */
 final class Tuner {
     private static final String AGAIN = " again";
@@ -96,7 +96,7 @@ final class Tuner {
             for (final Candidate candidate : ScreenDesign.block(space.factors(), block, random)) {
                 TrialRecord trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 if (trial.figures() == null) {
-                    // Repeat a failed trial once. Without this trial, the estimated effect of every setting in this
+                    // Repeat a failed trial once. If its result were missing, all effects that are estimated from this
                     // block would be less exact.
                     trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 }

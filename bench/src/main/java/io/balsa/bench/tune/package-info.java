@@ -17,9 +17,9 @@
  * </pre>
  *
  * <p><b>A trial</b> is a new cluster of three processes with a candidate's settings. The trial starts with a warm-up, which lasts until the
- * hot code is compiled. Then a closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at
- * 30% of the profile's throughput. That throughput is measured only once, so all candidates get the same rate and do the
- * same work. Only these three figures of a trial are used. All statistical tests compare whole trials.
+ * hot code is compiled. Then a closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at a
+ * rate of 30% of the profile's throughput. That throughput is measured only once, so all candidates get the same rate and do the same work.
+ * Only these three figures of a trial are used. All statistical tests compare whole trials.
  *
  * <p><b>Why three phases.</b> In the screen, every trial gives information about every factor. Testing one change at a time would need six
  * times as many trials for the same certainty. But the screen cannot separate the effect of one factor from the joint effects of pairs of

@@ -36,7 +36,7 @@ public final class ProtobufCodec<M extends MessageLite> implements Codec<M> {
             message.writeTo(output);
         } catch (final IOException e) {
             throw new IllegalStateException(
-                    "the message size differs from the size that it reports: bytes=" + bytes.length, e);
+                    "the encoded message does not match its getSerializedSize(): bytes=" + bytes.length, e);
         }
         return bytes;
     }

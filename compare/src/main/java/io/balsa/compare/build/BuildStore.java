@@ -43,7 +43,7 @@ public final class BuildStore {
         this.folder = folder;
     }
 
-    /** Returns whether a user may give a build this name. */
+    /** Returns whether a user may choose this name for a build. */
     public static boolean isName(final String text) {
         return NAME.matcher(text).matches();
     }
@@ -185,8 +185,8 @@ public final class BuildStore {
     }
 
     /**
-     * Returns whether Maven downloaded a jar as a release. Such a jar never changes, so it needs no copy. A jar that {@code mvn install}
-     * wrote can change, even if it has a release version.
+     * Returns whether a jar is a release that Maven has downloaded. Such a jar never changes, so it needs no copy. A jar that
+     * {@code mvn install} wrote can change, even if it has a release version.
      */
     private static boolean isRelease(final Path jar) throws IOException {
         // This file has the line "NAME>REPOSITORY=" for a downloaded jar, and "NAME>=" for a jar from mvn install.

@@ -11,9 +11,9 @@ import org.apache.commons.statistics.descriptive.Median;
  * The heap memory that an operation allocates, in each arm.
  *
  * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. The measurement divides this amount among the
- * operations of the iteration. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the
- * difference in bytes per operation is statistically significant. If a benchmark allocates so little that JMH could be the source, a change
- * is reported only if the bytes per second have changed, too.
+ * operations of the iteration. So if operations are slower, each of them seems to allocate more. This matters if a benchmark allocates so
+ * little that all measured bytes could come from JMH. For such a benchmark, a change is reported only if both the bytes per operation and
+ * the bytes per second have changed. For all benchmarks, the change must be statistically significant.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks

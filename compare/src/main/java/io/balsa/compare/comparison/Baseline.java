@@ -69,7 +69,7 @@ public record Baseline(String name, Environment environment, List<ForkRecord> fo
             if (!elsewhere.isEmpty()) {
                 throw new HardwareMismatchException("the baseline was measured on other hardware: name=" + name
                         + ", expected=" + now.fingerprint() + ", found=" + String.join(", ", elsewhere)
-                        + "; times of two machines cannot be compared, so save a baseline on this one");
+                        + "; times from different machines cannot be compared; save a baseline on this machine");
             }
             final List<String> names = namesWith(of(results).resolve(now.fingerprint()), UnaryOperator.identity());
             throw new IOException("no such baseline: name=" + name

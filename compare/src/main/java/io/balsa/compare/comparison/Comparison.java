@@ -105,8 +105,8 @@ public final class Comparison {
     }
 
     /**
-     * Makes a recording: runs three arms in turns. Two arms have identical code, and the third is slower. Only the identical arms are
-     * judged.
+     * Records this machine's noise by running three arms in turns. Two arms have identical code, and the third is slower. Only the
+     * identical arms are judged.
      */
     public ComparisonRecord record(final RecordedArms arms, final int blocks, final Progress progress)
             throws IOException, InterruptedException {

@@ -10,7 +10,7 @@ import java.util.Map;
  * The benchmarks of a comparison, and its duration.
  *
  * @param benchmarks each benchmark, with the length of its forks
- * @param seconds time for both arms; the comparison exceeds this time if it is too short for the minimum number of forks
+ * @param seconds total time for both arms; the comparison takes longer if the minimum number of forks needs more time
  * @param question the question to answer, with its margin
  * @param settings the settings from which this plan was made, by key; saved with the result
  */

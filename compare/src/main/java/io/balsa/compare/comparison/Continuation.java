@@ -48,7 +48,7 @@ final class Continuation {
     }
 
     /**
-     * Returns the number of blocks that must run even if the time is over. A block runs one pair of forks for each benchmark. With fewer
+     * Returns the number of blocks that must run even after the time limit. A block runs one pair of forks for each benchmark. With fewer
      * blocks, some benchmark would have too few pairs for a significant result.
      */
     int fewestBlocks() {

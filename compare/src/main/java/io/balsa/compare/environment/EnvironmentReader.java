@@ -62,7 +62,7 @@ public final class EnvironmentReader {
                         .orElse(false));
     }
 
-    /** Returns the name of the processor. An Arm kernel provides only numbers for manufacturer and model. */
+    /** Returns the name of the processor. On Arm, the kernel provides no name, only numeric codes for manufacturer and model. */
     static String cpuModel(final Path cpuInfo) {
         return field(cpuInfo, "model name")
                 .or(() -> field(cpuInfo, "CPU implementer").flatMap(maker -> field(cpuInfo, "CPU part")

@@ -54,7 +54,10 @@ public final class BenchmarkChoice {
         return plans;
     }
 
-    /** Returns the benchmark with this name. If there is none, returns all benchmarks whose full name matches the regular expression. */
+    /**
+     * Returns the benchmarks that are called {@code name}, with or without their package. If there are none, treats {@code name} as a
+     * regular expression, and returns all benchmarks whose full name contains a match.
+     */
     private List<JmhBenchmark> matching(final String name) {
         final List<JmhBenchmark> named = all.stream()
                 .filter(benchmark -> ("." + benchmark.name()).endsWith("." + name))

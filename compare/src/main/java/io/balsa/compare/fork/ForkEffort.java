@@ -10,7 +10,7 @@ import java.util.Map;
  * @param iterationMs length of each iteration in ms
  */
 public record ForkEffort(int warmupIterations, int iterations, int iterationMs) {
-    /** Returns a plan that runs a benchmark with this record's number and length of iterations. */
+    /** Returns a plan for a benchmark. The plan takes the number and length of its iterations from this record. */
     ForkPlan plan(final String benchmark, final Map<String, String> parameters, final ForkPlan.Mode mode) {
         return new ForkPlan(benchmark, parameters, mode, warmupIterations, iterations, iterationMs);
     }

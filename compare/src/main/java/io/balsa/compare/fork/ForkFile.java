@@ -76,7 +76,7 @@ public final class ForkFile {
         }
     }
 
-    /** Returns the path of a directory's file of forks: the compressed file if it exists, otherwise the plain file. */
+    /** Returns the path of the fork file in a directory: the compressed file if it exists, otherwise the plain file. */
     public static Path in(final Path directory) {
         final Path compressed = directory.resolve(NAME + Json.COMPRESSED);
         return Files.isRegularFile(compressed) ? compressed : directory.resolve(NAME);

@@ -16,7 +16,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  * <ul>
  *   <li>It ends the JVM, even if the benchmark has left threads running.
  *   <li>It accepts parameter values that contain commas. JMH's command line would split such values.
- *   <li>If the JVM is told to end while the benchmark runs, it prints the stack of the benchmark's threads.
+ *   <li>If the JVM is told to end while the benchmark runs, this class prints the stacks of the benchmark's threads.
  * </ul>
  */
 public final class ForkMain {

@@ -55,8 +55,8 @@ public record ForkRecord(
      *     kernel does not report it
      * @param ioPressure the same for disk access
      * @param steal share of the processor time that the host of this virtual machine used for other work, 0 to 1
-     * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; {@code null} in old records. One wait per
-     *     thread and iteration is not counted, because the thread may be waiting for JMH to start the next iteration
+     * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; {@code null} in old records. In each
+     *     iteration, one wait of each thread is subtracted, because a thread may wait for JMH to start the next iteration
      * @param queued how long the benchmark's threads waited for a processor, per operation. It is {@code null} in old records, or if the
      *     kernel does not report it
      */

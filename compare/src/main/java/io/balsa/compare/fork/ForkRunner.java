@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs forks. Forks that have the same block and the same benchmark run at the same time.
+ * Runs forks. Within a block, the forks of one benchmark run at the same time.
  *
  * <p>JMH runs inside the fork, so each fork starts only one JVM. The jar of the arm comes first on the class path, and the helper classes of
  * this program come last. The measured build does not have to contain the helper classes.
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. If a fork fails or hangs, its record contains the failure.
  */
 public final class ForkRunner {
-    /** A fork counts as stuck after this many times its planned duration, plus {@link #MORE_PATIENCE}. */
+    /** The time limit of a fork is its planned duration multiplied by this factor, plus {@link #MORE_PATIENCE}. */
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);
@@ -196,7 +196,8 @@ public final class ForkRunner {
         if (!process.waitFor(hung ? 0 : patienceMs, TimeUnit.MILLISECONDS)) {
             return hanging(process, "the fork did not end", patienceMs, log);
         }
-        return process.exitValue() == 0 ? null : "the fork ended with " + process.exitValue() + ": " + tail(log);
+        final int code = process.exitValue();
+        return code == 0 ? null : "the fork ended with exit code " + code + ": " + tail(log);
     }
 
     /**
