@@ -56,8 +56,8 @@ class KilledRunTest {
         final RunRecord record = run.readRun();
         assertThat(record.loads()).extracting(LoadRecord::name).containsExactly("closed-2");
         assertThat(record.cluster().nodes()).isEqualTo(3);
-        assertThat(record.defects()).contains("the run did not end: missing=closed-3");
-        assertThat(Files.readString(run.report())).contains("the run did not end: missing=closed-3");
+        assertThat(record.defects()).contains("the run did not finish: missing=closed-3");
+        assertThat(Files.readString(run.report())).contains("the run did not finish: missing=closed-3");
     }
 
     @Test
@@ -70,7 +70,7 @@ class KilledRunTest {
         final RunRecord record = run.readRun();
         assertThat(record.benchmarks()).singleElement().satisfies(benchmark -> assertThat(benchmark.parameters())
                 .containsEntry("size", "1"));
-        assertThat(record.defects()).containsExactly("the run did not end: missing=1 of 2 benchmarks");
+        assertThat(record.defects()).containsExactly("the run did not finish: missing=1 of 2 benchmarks");
     }
 
     @Test

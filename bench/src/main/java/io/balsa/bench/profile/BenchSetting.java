@@ -16,13 +16,13 @@ public enum BenchSetting {
     /** How long the idle machine is checked for late wake-ups of threads. */
     HICCUP_SECONDS("hiccup.seconds", Kind.SECONDS, "3"),
     /**
-     * Length of the warm-up before the first measurement. The warm-up keeps as many commands outstanding as the largest
-     * closed loop, so that the hot code gets compiled.
+     * Length of the warm-up before the first measurement. The warm-up lets the JIT compiler compile the hot code. It uses the same number
+     * of outstanding commands as the largest closed loop.
      */
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Bytes of each command, key and headers included. */
     COMMAND_BYTES("command.bytes", Kind.COUNT, "256"),
-    /** Number of different keys that commands write. */
+    /** Number of different keys that the commands write to. */
     KEYS("keys", Kind.COUNT, "10000"),
     /** Length of the time interval that one histogram in the latency log covers. */
     INTERVAL_MS("interval.ms", Kind.COUNT, "250"),

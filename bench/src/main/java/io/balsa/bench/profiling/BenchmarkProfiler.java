@@ -44,7 +44,7 @@ public final class BenchmarkProfiler {
     }
 
     /**
-     * Parses the name of a benchmark and sets its duration.
+     * Returns the plan for running the named benchmark for the given time.
      *
      * @param text name in the format of {@link ForkPlan#parse}
      * @param seconds length of the measured part, above 0

@@ -103,7 +103,7 @@ public final class BranchProfiler {
         return PageHead.of(plan.key() + ": " + what, environment, commits, event, List.of(made));
     }
 
-    /** Returns the name of the commit, and whether the work tree has uncommitted changes. */
+    /** Describes an arm as text: its commit, its label, and a note if it was built with uncommitted changes. */
     private String describe(final Arm arm) {
         final boolean isChanged = arm.jar().equals(ownJar) && environment.dirty();
         return arm.commit7() + " (" + arm.label() + (isChanged ? ", with local changes)" : ")");

@@ -59,7 +59,7 @@ public final class LoadFlames {
                         directory.resolve(tailName + "-diff.html"),
                         head,
                         node.event(),
-                        "all the time",
+                        "the whole load",
                         all,
                         slowest,
                         during));

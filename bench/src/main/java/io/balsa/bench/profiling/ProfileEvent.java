@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** The events that the profiler can sample. */
 public enum ProfileEvent {
     /** Processor time. */
-    CPU("every 1 ms on a processor", "samples", List.of("interval=1000000")),
+    CPU("every 1 ms of processor time", "samples", List.of("interval=1000000")),
     /**
      * Wall-clock time, including waits. The profiler is told not to combine equal samples. Each sample needs its own time
      * stamp, so that the samples of slow commits can be found.

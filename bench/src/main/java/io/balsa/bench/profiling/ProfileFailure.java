@@ -27,7 +27,7 @@ final class ProfileFailure {
         final String begin = what + ", event=" + event.word() + ", cause=";
         if (PERF_EVENTS.matcher(failure + printed).find()) {
             return begin
-                    + "the kernel does not let this user sample, and kernel.perf_event_paranoid is "
+                    + "the kernel forbids profiling for this user; kernel.perf_event_paranoid is "
                     + paranoid() + "; set it to 1 or less with sysctl, or use --event wall";
         }
         return begin

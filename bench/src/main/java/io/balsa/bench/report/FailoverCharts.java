@@ -14,8 +14,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws charts of the failovers. They show the recovery time after each kill of a leader, and the acknowledgements per second around some
- * kills.
+ * Draws charts of the failovers. One chart shows the recovery time after each kill of a leader. The other charts show the acknowledgements
+ * per second before and after a single kill.
  */
 final class FailoverCharts {
     private static final double MS_PER_SECOND = 1e3;

@@ -16,8 +16,8 @@ import java.util.Locale;
 
 /**
  * Writes a run as JUnit XML for a build server. There is one test case for each load, each kill of the leader, and each
- * benchmark. A lost command, a repeated command and a benchmark that allocates each count as a failure. Parts that could not
- * be measured are errors.
+ * benchmark. A test case fails if a command was lost or applied twice, or if a benchmark allocates although it must not. Parts that could
+ * not be measured are errors.
  */
 public final class RunJUnit {
     private static final double NS_PER_MS = 1e6;

@@ -232,7 +232,7 @@ final class RunTables {
     private static String rate(final KneeRecord knee) {
         final Integer found = knee.ratePerSecond();
         if (found == null) {
-            return "the search did not end";
+            return "the search did not finish";
         }
         return found == 0 ? "below the first rate" : Format.count(found) + "/s";
     }

@@ -46,7 +46,7 @@ public record LoadRecord(
     public enum Kind {
         /** A command is sent when another one is answered. */
         CLOSED,
-        /** Commands are sent at fixed times. */
+        /** Commands are sent at planned times, without waiting for answers. */
         OPEN
     }
 

@@ -76,7 +76,7 @@ public final class Remarks {
         final List<String> remarks = new ArrayList<>();
         add(remarks, REFUSED, refused);
         add(remarks, SHARED, shared);
-        add(remarks, "scores that did not become stable; use more forks and longer iterations", unsettled);
+        add(remarks, "scores that did not become stable (use more forks and longer iterations)", unsettled);
         return remarks;
     }
 

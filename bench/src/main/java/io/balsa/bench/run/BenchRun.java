@@ -163,7 +163,7 @@ public final class BenchRun {
         final List<String> missing = plan.missing(
                 loads.stream().map(load -> load.spec().name()).toList(), knee, failovers.size(), benchmarks.size());
         final List<String> told = new ArrayList<>(problems);
-        told.add("the run did not end" + (missing.isEmpty() ? "" : ": missing=" + String.join(", ", missing)));
+        told.add("the run did not finish" + (missing.isEmpty() ? "" : ": missing=" + String.join(", ", missing)));
         save(told);
     }
 

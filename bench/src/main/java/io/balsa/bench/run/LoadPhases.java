@@ -287,7 +287,7 @@ public final class LoadPhases implements AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS));
     }
 
-    /** Waits until a given time, and queries the nodes at most once per histogram interval. */
+    /** Waits until a given time. While it waits, it queries the nodes, at most once per histogram interval. */
     private void awaitLooking(final long untilNs, final Future<?> load, final ClusterEvents events)
             throws InterruptedException {
         final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());

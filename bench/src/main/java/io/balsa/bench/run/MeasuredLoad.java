@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one load. They are not yet compared with the time that the hardware alone needs for a commit.
+ * The raw results of one load.
  *
  * @param startSeconds start of the measured part, counted from the start of the run
  * @param hiccups wake-up delays of this JVM's sleeping threads in the measured part

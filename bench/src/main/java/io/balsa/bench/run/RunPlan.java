@@ -45,8 +45,8 @@ record RunPlan(
     }
 
     /**
-     * Returns whether a load has only one outstanding command. This load is closest to a machine probe, which measures how long the
-     * hardware needs for a single commit. Therefore the run probes the machine directly before and after such a load.
+     * Returns whether a load has only one outstanding command. The run probes the machine directly before and after such a load, so that
+     * the two can be compared. Both the load and the probe measure the time of a single commit.
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;

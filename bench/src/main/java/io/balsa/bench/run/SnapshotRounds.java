@@ -119,7 +119,7 @@ public final class SnapshotRounds implements AutoCloseable {
     /**
      * Runs one round: a load with a snapshot and a load without.
      *
-     * @param number number of the round, from 1; every second round starts with the load that has the snapshot
+     * @param number number of the round, starting at 1; in rounds with an even number, the load with the snapshot runs first
      * @throws IllegalStateException if a load failed or the leader cannot write its snapshot
      */
     public Round run(final int number) throws IOException, InterruptedException {

@@ -63,7 +63,7 @@ public final class LatencyTrack {
         return new ArrayList<>(List.of(intervals));
     }
 
-    /** Releases the memory of the intervals, which is large for a long phase. Nothing can be recorded afterwards. */
+    /** Releases the histograms of the intervals, which need much memory in a long phase. Nothing can be recorded afterwards. */
     public void forgetIntervals() {
         intervals = new Histogram[0];
     }

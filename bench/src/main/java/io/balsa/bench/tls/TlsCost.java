@@ -23,8 +23,8 @@ public record TlsCost(List<Map<Encryption, Turn>> rounds) {
     public record Turn(double commandsPerSecond, double cpuUs, double allocatedBytes) {}
 
     /**
-     * Returns a table with the medians over all rounds. Throughput and processor time are also divided by the unencrypted result of the
-     * same round. The table shows the median and the range of these ratios.
+     * Returns a table with the medians over all rounds. Throughput and processor time are also shown as ratios: the result with encryption,
+     * divided by the result without encryption in the same round. The table shows the median and the range of these ratios.
      */
     public Table table(final int outstanding) {
         final Table table = new Table(

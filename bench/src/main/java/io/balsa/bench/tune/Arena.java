@@ -8,7 +8,7 @@ interface Arena {
     /**
      * Runs one trial of a candidate.
      *
-     * @param round number of the round within the phase, from 1
+     * @param round number of the round within the phase, starting at 1
      * @return the results, or why there are none; bad settings do not cause an exception
      * @throws IOException if the results cannot be saved
      * @throws InterruptedException if the search is interrupted

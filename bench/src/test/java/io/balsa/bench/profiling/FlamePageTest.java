@@ -58,7 +58,7 @@ class FlamePageTest {
         assertThat(Files.readString(page))
                 .contains("<b>Log.append{shape=&lt;3&gt;}</b>")
                 .contains("commit 86efc49 · Some CPU, 2 cores · OpenJDK 64-Bit Server VM 17.0.1")
-                .contains("cpu, every 1 ms on a processor · 1 fork of 5.0 s · not scored · 100 samples")
+                .contains("cpu, every 1 ms of processor time · 1 fork of 5.0 s · not scored · 100 samples")
                 .contains("samples</small><br>&nbsp;</h1>");
         assertThat(directory.resolve("a.cpu.collapsed")).hasContent(STACKS_A);
     }

@@ -31,8 +31,8 @@ class ProfileFailureTest {
         final String failure = "java.io.IOException: Perf events unavailable. Try --fdtransfer";
 
         assertThat(ProfileFailure.explain("what: name=x", ProfileEvent.CPU, failure, ""))
-                .startsWith("what: name=x, event=cpu, cause=the kernel does not let this user sample,")
-                .contains("and kernel.perf_event_paranoid is ", "; set it to 1 or less")
+                .startsWith("what: name=x, event=cpu, cause=the kernel forbids profiling for this user;")
+                .contains("; kernel.perf_event_paranoid is ", "; set it to 1 or less")
                 .endsWith("use --event wall");
     }
 }

@@ -179,7 +179,7 @@ class HtmlReportTest {
         HtmlReport.write(killed);
 
         assertThat(Files.readString(killed.report()))
-                .contains("<h3>Knee: the search did not end, for p99 within ", "<td>26,909</td>")
+                .contains("<h3>Knee: the search did not finish, for p99 within ", "<td>26,909</td>")
                 .doesNotContain("highest rate that meets this objective", "knee 22,627/s");
         assertThat(page).contains("highest rate that meets this objective", "knee 22,627/s");
     }

@@ -11,7 +11,8 @@ final class ElectionNotes {
                     + " every node that times out during these milliseconds votes for itself."
                     + " So a candidate wins only if the timeouts differ by more than this delay.",
             "With pre-vote, which Balsa uses, a node first asks whether it could win."
-                    + " A node that is rejected keeps its vote and gives it to the first candidate that asks."
+                    + " If the answer is no, the node does not vote for itself, so it can still vote for the first"
+                    + " candidate that asks."
                     + " So split votes are rare, even without random timeouts.",
             "Timeouts of 12-24 ms are as short as one write to the slow disk."
                     + " A candidate times out again before it can request votes."

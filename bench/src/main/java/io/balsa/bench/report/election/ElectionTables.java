@@ -35,7 +35,7 @@ public final class ElectionTables {
         final Table table = new Table("What the paper says of its figure 16", columns.toArray(new String[0]));
         addFigure(
                 table,
-                "no randomness, 150-150 ms: longer than 10 s",
+                "no randomness, 150-150 ms: share of elections longer than 10 s",
                 "\"consistently\"",
                 "150-150",
                 times -> share(1 - times.shareWithin(LONG_MS)));

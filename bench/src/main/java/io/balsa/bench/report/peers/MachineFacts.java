@@ -41,13 +41,13 @@ final class MachineFacts {
         final StallProbe.Stalls stalls = run.stalls();
         final List<String> facts = new ArrayList<>();
         if (refused >= LITTLE) {
-            facts.add("its host or a quota withheld %.0f%% of its processor time".formatted(PERCENT * refused));
+            facts.add("the host or a quota withheld %.0f%% of the processor time".formatted(PERCENT * refused));
         }
         if (stalls != null && stalls.share() >= LITTLE) {
             facts.add(words(stalls));
         }
         if (facts.isEmpty()) {
-            facts.add("it got all of its processor time");
+            facts.add("the machine got all of its processor time");
         }
         facts.add(
                 other < LITTLE
@@ -62,7 +62,7 @@ final class MachineFacts {
                 .formatted(
                         PERCENT * stalls.share(),
                         stalls.longestNs() / NS_PER_MS,
-                        stalls.capped() ? ", because its host limits processor time" : "");
+                        stalls.capped() ? ", because the host limits processor time" : "");
     }
 
     private static String syncs(final List<MachineProbe> probes) {

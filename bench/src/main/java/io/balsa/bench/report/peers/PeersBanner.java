@@ -42,7 +42,8 @@ final class PeersBanner {
         if (all == 0) {
             return "There is nothing to compare: either Balsa or all other systems have no figures.";
         }
-        return "Of %d comparisons Balsa is ahead in %d, a peer in %d; %d are undecided, because the rounds disagree or a load failed."
+        return ("Of %d comparisons, Balsa wins %d and another system wins %d; %d are undecided,"
+                        + " because the rounds disagree or a load failed.")
                 .formatted(
                         all,
                         counts.getOrDefault(Advantage.Side.BALSA, 0),

@@ -68,7 +68,7 @@ public final class PeersPage {
 
     private String promise() {
         return run.plan().durable()
-                ? "every node syncs a command to its disk before it acknowledges it"
+                ? "every node syncs a command to its disk before it acknowledges the command"
                 : "all data is in memory, and nothing is synced to a disk";
     }
 

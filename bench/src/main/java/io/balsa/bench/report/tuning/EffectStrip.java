@@ -6,8 +6,8 @@ import io.balsa.compare.report.comparison.Words;
 import io.balsa.compare.verdict.Estimate;
 
 /**
- * Draws the effects of settings on a common axis. An effect is a change of the cost, so further left is better. Behind each effect, a
- * shaded band shows the range of the noise.
+ * Draws the effects of settings on a common axis. An effect is a change of the cost, which is the value that the search minimises. So a
+ * mark further to the left is better. Behind each effect, a shaded band shows the range of the noise.
  */
 final class EffectStrip {
     private static final int ROW = 22;

@@ -48,7 +48,10 @@ final class TuningTables {
         return metric.change(estimate.low()) + " to " + metric.change(estimate.high());
     }
 
-    /** Returns the table of the second phase, the race: the combinations of changes, in the order in which they were created. */
+    /**
+     * Returns the table of the race, which is the second phase of the search. Each row is one candidate: a combination of changed settings.
+     * The rows are in the order in which the candidates were created.
+     */
     Table race() {
         final Table table =
                 new Table("Race, against " + tuning.from(), "<candidate", "rounds", "cost", "<changes", "<end");
@@ -72,7 +75,10 @@ final class TuningTables {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns the table of the first phase, the screen: the effect of each change, the best change first. */
+    /**
+     * Returns the table of the screening, which is the first phase of the search. Each row shows the effect of changing one setting. The
+     * best change comes first.
+     */
     Table factors() {
         final Table table = new Table(
                 "Screening: effect of each change, noise " + Percent.around(tuning.screenMargin()),

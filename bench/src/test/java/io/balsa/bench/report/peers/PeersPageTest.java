@@ -33,7 +33,7 @@ class PeersPageTest {
         final String banner = page.substring(page.indexOf("class=\"result"), page.indexOf("</section>"));
 
         assertThat(banner)
-                .contains("Of 14 comparisons Balsa is ahead in 7, a peer in 4; 3 are undecided")
+                .contains("Of 14 comparisons, Balsa wins 7 and another system wins 4; 3 are undecided")
                 .contains("Faster 2 is ahead: commands/s, 256 outstanding (0.50×)")
                 .doesNotContain("Slower");
     }
@@ -62,7 +62,7 @@ class PeersPageTest {
                 .contains("| Balsa | Slower <1> | Faster 2 |")
                 .contains("(3.0×)")
                 .contains("`scripts/bench peers --mode durable` at commit", "Xeon", "withheld 10%")
-                .contains("busy cores were paused 12% of the time, for up to 25 ms, because its host limits processor");
+                .contains("busy cores were paused 12% of the time, for up to 25 ms, because the host limits processor");
     }
 
     @Test
