@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
             "Compares this build with itself, to check whether comparisons on this machine can be trusted. The results"
                     + " are saved in results/aa.",
             "With --record, it also runs a third build that is 10%% slower,"
-                    + " and uses 140 forks (JVMs) of each build. A replay of these results then shows how often"
-                    + " ten-minute comparisons would have given the right verdict.",
+                    + " and uses 140 forks (JVMs) of each build. It then simulates ten-minute comparisons with"
+                    + " these results, and shows how often their verdict is right.",
             "Exit codes: 0 done; 1 identical code got the verdict REGRESSED;"
                     + " 3 the comparison is invalid; 64 usage error."
         },
@@ -59,8 +59,8 @@ final class AaCommand implements Callable<Integer> {
     @Option(
             names = "--curve",
             paramLabel = "FILE",
-            description = "Do not measure. Replay all recordings in results/aa, and write an SVG chart. The chart shows"
-                    + " how reliably a slowdown of each size is found.")
+            description = "Do not measure. Simulate comparisons with all results in results/aa, and write an SVG chart."
+                    + " The chart shows how reliably a slowdown of each size is detected.")
     private @Nullable Path curve;
 
     @Mixin
@@ -109,8 +109,8 @@ final class AaCommand implements Callable<Integer> {
         final Answers slowed = Answers.of(replay.compareSlowed(REPLAYED, Question.DEFAULT));
         System.out.printf(
                 Locale.ROOT,
-                "the results were replayed as ten-minute comparisons: identical code passes in %.0f%% of them, and is"
-                        + " reported as slower in %.0f%%; the artificial slowdown is found in %.0f%%%n",
+                "ten-minute comparisons were simulated with these results: %.0f%% of them accept identical code,"
+                        + " %.0f%% report it as slower, and %.0f%% detect the artificial slowdown%n",
                 100 * identical.notSlower(),
                 100 * identical.slower(),
                 100 * slowed.slower());

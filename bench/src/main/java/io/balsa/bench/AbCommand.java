@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks whether branch B is slower than branch A by more than a margin. Builds each branch once, and runs"
                     + " their benchmarks in turns, in separate JVMs.",
-            "Exit codes: 0 not slower by more than the margin, or faster; 1 a benchmark REGRESSED; 2 inconclusive,"
+            "Exit codes: 0 B is faster or within the margin; 1 a benchmark REGRESSED; 2 inconclusive,"
                     + " more forks are needed; 3 the comparison is invalid; 64 usage error."
         },
         mixinStandardHelpOptions = true,

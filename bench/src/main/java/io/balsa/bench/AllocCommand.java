@@ -98,7 +98,7 @@ final class AllocCommand implements Callable<Integer> {
         }
         verdict.failures().forEach(out::println);
         if (verdict.offenders().isEmpty() && verdict.failures().isEmpty()) {
-            out.println("nothing allocates; the bytes that are still shown come from the profiler,"
+            out.println("nothing allocates; any bytes shown above come from the profiler,"
                     + " which allocates a few objects in each iteration");
         }
         out.flush();

@@ -99,8 +99,8 @@ final class BaselineRun {
         final Baseline then = Baseline.load(suite.results(), baseline, suite.environment());
         then.environment()
                 .differencesTo(suite.environment())
-                .forEach(difference ->
-                        System.out.println("WARNING: changed since the baseline was saved: " + difference));
+                .forEach(difference -> System.out.println(
+                        "WARNING: the environment has changed since the baseline was saved: " + difference));
         final Optional<Arm> earlier = builds.find(then, "A");
         if (earlier.isPresent()) {
             return () -> inTurns(suite, builds, earlier.get());

@@ -31,7 +31,7 @@ final class CompareOptions {
             paramLabel = "KEY",
             description = "Compare this benchmark instead of the profile's benchmarks. Give a name, such as"
                     + " 'LogAppendBenchmark.append{payloadLength=256}', or a regular expression for JMH."
-                    + " If you omit a parameter, the benchmark runs with each value of that parameter. Add @sample"
+                    + " If the name omits a parameter, all values of that parameter are measured. Add @sample"
                     + " at the end to compare percentiles too. This option may be given more than once.")
     private @Nullable List<String> benchmarks;
 

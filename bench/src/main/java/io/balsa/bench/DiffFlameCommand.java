@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Profiles the benchmarks of two branches and draws one flame graph of the difference. Red:"
                     + " B spends a larger share of its time in this method than A. Blue: a smaller share."
-                    + " Each share is relative to the total of its own profile."
-                    + " Each branch is built once, and their JVMs take turns. These runs are never used for verdicts.",
+                    + " Each share is relative to the total time of that branch."
+                    + " Each branch is built once, and the two builds run in turns. These runs give no verdict.",
             "Exit codes: 0 the graph was drawn; 3 no profiler exists for this system, the kernel forbids profiling,"
                     + " a branch does not build, a benchmark failed, or there were no samples; 64 usage error."
         },
@@ -55,7 +55,7 @@ final class DiffFlameCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "BENCHMARK",
             description = "Benchmarks to profile: names, such as 'LogAppendBenchmark.append{payloadLength=256}', or"
-                    + " regular expressions. Default: the benchmarks of a comparison.")
+                    + " regular expressions. Default: the benchmarks that 'bench ab' runs.")
     private @Nullable List<String> benchmarks;
 
     @Option(

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         name = "flame",
         description = {
             "Draws flame graphs with async-profiler. By default it profiles benchmarks,"
-                    + " each in a separate JVM. The times of these runs are not used for comparisons. With --load it"
+                    + " each in a separate JVM. Times measured here are not used for comparisons. With --load it"
                     + " profiles the leader and one follower of a three-node cluster under load. With --tail it shows"
                     + " only what the nodes did during the slowest commits, and compares this with the whole run.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, the profiled"

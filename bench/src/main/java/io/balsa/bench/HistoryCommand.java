@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
         name = "history",
         description = {
             "Shows the results of valid runs, baselines and comparisons for each commit, and which commits changed a"
-                    + " figure. A commit is named as a cause only if a comparison measured it directly against another"
-                    + " commit.",
+                    + " figure. A commit is reported as the cause of a change only if it was compared directly with"
+                    + " another commit.",
             "Exit codes: 0 shown; 3 results/history.ndjson is damaged; 64 usage error."
         },
         mixinStandardHelpOptions = true,
@@ -54,8 +54,8 @@ final class HistoryCommand implements Callable<Integer> {
             names = "--fingerprint",
             paramLabel = "F",
             description =
-                    "Fingerprint of the machine to show, or a part of it. Default: this machine. The page shows all"
-                            + " machines by default.")
+                    "Show the machine with this fingerprint. A part of the fingerprint is enough. Default: this"
+                            + " machine, but all machines on the HTML page.")
     private @Nullable String fingerprint;
 
     @Option(names = "--dirty", description = "Also show measurements of work trees with uncommitted changes.")

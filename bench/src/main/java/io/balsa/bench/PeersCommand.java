@@ -120,8 +120,8 @@ final class PeersCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "1000,10000",
             description =
-                    "Open loops: the number of commands sent per second, no matter how fast the answers arrive. 0 for"
-                            + " no open loop. Default: ${DEFAULT-VALUE}.")
+                    "Open loops: the number of commands sent per second, no matter how fast the answers arrive. Use 0"
+                            + " to skip the open loops. Default: ${DEFAULT-VALUE}.")
     private List<Integer> rates = List.of();
 
     @Option(
@@ -169,8 +169,8 @@ final class PeersCommand implements Callable<Integer> {
             names = "--etcd-api",
             description =
                     "Compare the key-value store with etcd, through etcd's API and with the same client. First measures"
-                            + " puts, range reads and 1,000 watchers with 100,000 keys. Then measures recovery and"
-                            + " memory use with a million keys.")
+                            + " puts, range reads and 1,000 watchers on a store with 100,000 keys. Then measures"
+                            + " recovery and memory use with a million keys.")
     private boolean etcdApi;
 
     @Option(

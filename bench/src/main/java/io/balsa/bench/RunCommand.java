@@ -110,9 +110,9 @@ final class RunCommand implements Callable<Integer> {
             split = ",",
             description = {
                 "Measure a cluster that is already running, on any machines. Give the client ports of all its nodes,"
-                        + " separated by commas. The run writes the keys bench/0000000000 and up. It kills no leader, runs"
-                        + " no benchmarks, and does not compare latencies with the time that this machine's hardware needs"
-                        + " for a commit."
+                        + " separated by commas. The run writes numbered keys, starting at bench/0000000000."
+                        + " It does not kill the leader or run benchmarks. It also does not compare latencies with the"
+                        + " time that this machine's hardware needs for a commit."
             })
     private List<String> cluster = List.of();
 
@@ -162,8 +162,7 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome. If the history is damaged, returns the exit code for an invalid run instead, unless the given
-     *     outcome is more serious
+     * @return the given outcome, or the exit code for an invalid run if a valid run could not be added to the history
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {

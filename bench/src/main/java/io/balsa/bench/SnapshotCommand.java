@@ -54,7 +54,7 @@ final class SnapshotCommand implements Callable<Integer> {
             names = "--megabytes",
             paramLabel = "N",
             defaultValue = "1024",
-            description = "Size of each node's state. Each node needs about five times as much disk space. Default:"
+            description = "Size of each node's state. Each node needs about five times this size on disk. Default:"
                     + " ${DEFAULT-VALUE}.")
     private int megabytes;
 
@@ -93,8 +93,8 @@ final class SnapshotCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Directory for the nodes' data during the run. Its disk is the one measured. Default:"
-                    + " results/snapshots.")
+            description = "Directory for the nodes' data during the run. The run measures the disk that holds this"
+                    + " directory. Default: results/snapshots.")
     private @Nullable Path dataDirectory;
 
     private SnapshotCommand() {}

@@ -61,14 +61,14 @@ final class TlsCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "3",
-            description = "Measured duration of each turn. Default: ${DEFAULT-VALUE}.")
+            description = "Measured duration of each load. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "9",
-            description = "Number of turns of each cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Number of rounds. Each round measures every cluster once. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(

@@ -36,14 +36,14 @@ import picocli.CommandLine.Spec;
                     + " Finally, it compares the winner with the original profile on new clusters.",
             "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log;"
                     + " whether a leader waits for its own sync; how long an idle thread polls for work;"
-                    + " the limits for the work per duty cycle, for the size of a message, and for unacknowledged"
-                    + " messages to a follower; the length of a log segment; and when followers learn of commits."
-                    + " How the log writes to disk is not a setting; WriteWayBenchmark compares the alternatives.",
+                    + " the maximum work per duty cycle; the maximum size of a message; how many messages to a follower"
+                    + " may be unacknowledged; the length of a log segment; and when followers learn of commits."
+                    + " The log's method of writing to disk is fixed; WriteWayBenchmark compares the alternatives.",
             "A new profile is written only if it is clearly better on the objective and not worse on any other figure."
                     + " Otherwise the original profile remains the best one. The search never changes sync.policy, which"
                     + " decides what an acknowledgement guarantees.",
-            "Exit codes: 0 a better profile was written; 2 no better profile was found; 3 the search could not"
-                    + " measure; 64 usage error."
+            "Exit codes: 0 a better profile was written; 2 no better profile was found; 3 the measurement"
+                    + " failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -59,8 +59,8 @@ final class TuneCommand implements Callable<Integer> {
             paramLabel = "M",
             defaultValue = "20",
             description =
-                    "Approximate duration of the search, at least 5. A longer search runs more and longer trials, and"
-                            + " finds smaller differences. Default: ${DEFAULT-VALUE}.")
+                    "Approximate duration of the search, at least 5 minutes. A longer search runs more and longer"
+                            + " trials, and finds smaller differences. Default: ${DEFAULT-VALUE}.")
     private double minutes;
 
     @Option(
@@ -107,8 +107,8 @@ final class TuneCommand implements Callable<Integer> {
             names = "--data-dir",
             paramLabel = "DIR",
             description =
-                    "Directory for the nodes' data during the search. The settings are tuned for its disk. Default:"
-                            + " the directory of --output.")
+                    "Directory for the nodes' data during the search. The settings are tuned for the disk that holds"
+                            + " this directory. Default: the directory of --output.")
     private @Nullable Path dataDirectory;
 
     @Option(names = "--profiles", paramLabel = "DIR", description = "Directory of the profiles. Default: profiles.")
@@ -161,7 +161,7 @@ final class TuneCommand implements Callable<Integer> {
         }
         if (!force && Files.exists(place.resolve(name))) {
             throw wrong("--name: the profile already exists: " + place.resolve(name)
-                    + "; choose another name, or use --force to replace it if a better one is found");
+                    + "; choose another name, or use --force to let a better profile replace it");
         }
         try {
             final Profile profile = new ProfileCatalog(place).load(from);

@@ -7,8 +7,8 @@ package io.balsa.bench.cluster;
  * @param nodeId the node; for an election, the new leader, or 0 if there is none yet
  * @param fromSeconds time of the earlier query, counted from the start of the measurement
  * @param untilSeconds time of the later query
- * @param count number of events, at least 1; for an election, the number of new terms, which is 0 if the term stayed the same and only the
- *     reported leader changed
+ * @param count number of events. For an election, it is the number of new terms, or 0 if only the reported leader changed. For all other
+ *     kinds, it is at least 1
  * @param tookNs total duration in nanoseconds; 0 if not measured
  */
 public record ClusterEvent(Kind kind, int nodeId, double fromSeconds, double untilSeconds, long count, long tookNs) {

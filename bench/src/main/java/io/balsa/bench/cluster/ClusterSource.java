@@ -14,7 +14,7 @@ public record ClusterSource(ClusterForm form, List<String> addresses) {
     /**
      * Returns the source for a cluster that the benchmark starts itself.
      *
-     * @param word the value that selects PROCESSES or IN_PROCESS in the settings
+     * @param word the name of PROCESSES or IN_PROCESS, as it is written in the settings
      */
     public static ClusterSource started(final String word) {
         return new ClusterSource(

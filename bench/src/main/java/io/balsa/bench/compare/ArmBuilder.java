@@ -182,7 +182,7 @@ public final class ArmBuilder {
         return built;
     }
 
-    /** Returns the Maven command. The command is from MAVEN_HOME if it exists there, and otherwise from the PATH. */
+    /** Returns the path of {@code mvn} in MAVEN_HOME. If it is not there, returns only the name, so that the PATH is searched. */
     public static String maven(final Map<String, String> environment) {
         final Path own = Path.of(environment.getOrDefault("MAVEN_HOME", "/nonexistent"), "bin", "mvn");
         return Files.isExecutable(own) ? own.toString() : "mvn";

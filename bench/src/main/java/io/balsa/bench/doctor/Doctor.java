@@ -127,7 +127,7 @@ public final class Doctor {
         findings.add(
                 percent.get() <= MOST_PRESSURE_PERCENT
                         ? Finding.good(subject, found)
-                        : Finding.noisy(subject, found, "tasks already wait for this resource before a run starts"));
+                        : Finding.noisy(subject, found, "other programs already compete for this resource"));
     }
 
     private static Optional<Double> pressurePercent(final String resource) {
@@ -169,8 +169,8 @@ public final class Doctor {
         final String advice = stalls.capped()
                 ? "the host limits processor time, and this limit will cause latency peaks under load: compare figures"
                         + " only within one run"
-                : "the cores and the disk delay each other, or other programs are running: these stalls will cause"
-                        + " latency peaks under load";
+                : "threads stall when the cores and the disk are both busy, or because other programs are running:"
+                        + " expect latency peaks under load";
         findings.add(
                 stalls.share() <= MOST_STALLED
                         ? Finding.good("busy cores and disk", found)

@@ -6,7 +6,7 @@ import java.util.List;
  * The reproduction of figure 16 of the Raft paper, saved as {@code elections.json}.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
- * @param commit full hash of the simulated code's commit
+ * @param commit full hash of the Git commit whose code ran in the simulation
  * @param dirty whether the sources differed from that commit
  * @param seed seed of all trials
  * @param tickMs length of a tick of the simulated clock

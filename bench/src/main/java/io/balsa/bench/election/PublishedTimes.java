@@ -19,7 +19,7 @@ public final class PublishedTimes {
     private PublishedTimes() {}
 
     /**
-     * Reads the curves, those of the paper first.
+     * Reads the curves. The curves of the Raft paper come first.
      *
      * @throws IOException if the file is missing
      */

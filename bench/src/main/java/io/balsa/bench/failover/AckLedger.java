@@ -28,8 +28,7 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
     }
 
     /**
-     * Records that the leader is dead at the given time. Any command that is sent after that time must be answered by a new
-     * leader.
+     * Records that the leader is dead at the given time. Only a new leader can answer a command that is sent after that time.
      */
     void onCrash(final long nowNs) {
         crashNs = nowNs;

@@ -148,8 +148,8 @@ public final class AllocationGate {
     }
 
     /**
-     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values. This
-     * method returns only the results whose parameter values match an element of {@code suspects}.
+     * Measures some benchmarks again with longer iterations. JMH runs each benchmark with all its parameter values. The returned list
+     * contains only the results whose parameter values match an element of {@code suspects}.
      */
     private List<MicroRecord> measureAgain(final List<MicroRecord> suspects, final int iterationMs) throws IOException {
         final String methods = suspects.stream()

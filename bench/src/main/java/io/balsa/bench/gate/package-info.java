@@ -1,9 +1,8 @@
 /**
  * The allocation gate: on every machine, the benchmarks of the commit path must allocate nothing.
  *
- * <p>This gate is one of three checks for allocation. In addition, tests in {@code core} measure each agent, and one test
- * runs a cluster without a garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a
- * flame graph of the allocations.
+ * <p>This gate is one of three checks for allocation. The other two are tests in {@code core}: they measure each agent, and run a cluster
+ * without a garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a flame graph of the allocations.
  */
 @NullMarked
 package io.balsa.bench.gate;

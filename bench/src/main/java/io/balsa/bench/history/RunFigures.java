@@ -18,7 +18,8 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Extracts figures from a benchmark run, to store them in the history. Each figure of a load covers the whole measured time. Throughput,
- * p50 and p99 are also computed for each time interval. The spread of such a figure is half of the interquartile range of these values.
+ * p50 and p99 also have a spread. To get it, the figure is computed separately for each time interval. The spread is half of the
+ * interquartile range of these values.
  */
 public final class RunFigures {
     private static final double NS_PER_MS = 1e6;

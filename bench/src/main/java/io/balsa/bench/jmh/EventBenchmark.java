@@ -29,8 +29,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends a command for which the state machine sends an event to each of 1,000 clients. The score is the time for one event. That time ends
- * when the client has handled the event and has asked for the next event. All clients share one thread.
+ * Cost of sending events to clients. For each command, the state machine sends an event to each of 1,000 clients. The score is the time for
+ * one event. That time ends when the client has handled the event and has asked for the next event. All clients share one thread.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
