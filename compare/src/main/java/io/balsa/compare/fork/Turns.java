@@ -75,7 +75,7 @@ final class Turns implements AutoCloseable {
      *
      * @param forks the processes, in the order of their numbers
      * @param startMs maximum time until a fork is ready for its first iteration
-     * @param patienceMs maximum time without a further message from a fork; after that, this method fails
+     * @param patienceMs maximum time to wait for the next message from a fork
      * @throws SilentForkException if a fork sent nothing for that time
      */
     void call(final List<Process> forks, final int startMs, final int patienceMs) throws IOException {

@@ -11,14 +11,15 @@ import java.util.Map;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The history of one measured value (a figure) from benchmark forks. This history, called a row, has one point per commit, and a p-value
- * for each change between commits.
+ * Shows how one benchmark result (a figure) changes from commit to commit. This history is called a row. A row has one point per commit,
+ * and a p-value for each change.
  *
- * <p>Several commits can be linked by a chain of comparisons. Their values are then scaled to the speed that the machine had at the latest
- * measurement. So changes in the speed of the machine do not appear in the row.
+ * <p>Comparisons can link several commits into a chain. In a chain, only the latest measurement keeps its value. The other values are
+ * calculated from that value and the ratios that the comparisons measured. So changes in the speed of the machine do not affect the
+ * differences within a chain.
  *
  * @param points one point per commit, in order
- * @param steps for each commit, the change since the latest ancestor with which it was compared, directly or through other commits
+ * @param steps the changes between commits. Each step leads to a commit from its latest ancestor in the same chain
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */

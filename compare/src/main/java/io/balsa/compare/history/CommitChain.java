@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Calculates how much one measured value differs between commits. It uses only comparisons that ran both commits in turns.
+ * Calculates how much one measured value differs between commits. It uses only comparisons in which the two commits ran alternately.
  *
  * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison measures
  * both commits at the same time, so the ratio of their values does not depend on the day. The logarithm of this ratio is called the effect.

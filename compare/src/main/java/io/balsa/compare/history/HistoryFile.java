@@ -39,7 +39,7 @@ public final class HistoryFile {
     /**
      * Opens a history.
      *
-     * @param results the directory of all results; the file may not exist yet
+     * @param results the directory of all results; the history file does not have to exist yet
      */
     public HistoryFile(final Path results) {
         file = results.resolve(NAME);

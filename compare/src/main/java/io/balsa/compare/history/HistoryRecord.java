@@ -42,7 +42,7 @@ public record HistoryRecord(
 
     /** The source of the figures. */
     public enum Kind {
-        /** A run: loads, failovers, benchmarks. */
+        /** A run of the whole benchmark suite, which measures loads, failovers and benchmarks. */
         RUN,
         /** Forks that were saved as a baseline or compared with a baseline. */
         BASELINE,

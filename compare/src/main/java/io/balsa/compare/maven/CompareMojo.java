@@ -191,7 +191,7 @@ public final class CompareMojo extends AbstractMojo {
     /**
      * Returns the options that select profiles and modules.
      *
-     * @param others which other modules are built, as {@link MavenExecutionRequest} names it
+     * @param others selects which related modules are also built; see the {@code REACTOR_MAKE} constants of {@link MavenExecutionRequest}
      */
     static List<String> selection(final List<String> profiles, final List<String> modules, final String others) {
         final List<String> options = new ArrayList<>();

@@ -16,7 +16,7 @@ public final class PercentileCurve {
     private static final double NS_PER_MS = 1e6;
     private static final int POINTS_PER_DECADE = 20;
 
-    /** Powers of ten on the x axis. The axis ends at one in a million operations, which is the percentile 99.9999. */
+    /** Number of powers of ten on the x axis. The axis ends at x = 1,000,000, which is the percentile 99.9999. */
     private static final int DECADES = 6;
 
     private PercentileCurve() {}

@@ -12,8 +12,8 @@ import java.util.Locale;
  * p-value is above {@link Question#alpha}. This limits the probability that a comparison of identical code reports any change. The limit
  * does not depend on the number of benchmarks, nor on correlations between them.
  *
- * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if every benchmark is proven not to be
- * slower by more than the margin.
+ * <p>The verdict "not slower by more than the margin" needs no adjustment, because a comparison passes only if this is proven for every
+ * benchmark.
  */
 public final class Gate {
     private Gate() {}

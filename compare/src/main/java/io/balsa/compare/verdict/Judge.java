@@ -11,8 +11,8 @@ public final class Judge {
     private static final int MOST_TIMES_MORE = 10;
 
     /**
-     * When a comparison is continued, its next test has half the error rate, which widens the interval. The number of forks must grow by
-     * this factor to keep the width the same.
+     * When a comparison is continued, the allowed error rate is halved, so the interval becomes wider. To compensate, the number of forks
+     * must grow by this factor.
      */
     private static final double NEXT_LOOK = 1.3;
 
@@ -44,7 +44,7 @@ public final class Judge {
                 .doubted(Stability.defects(pairs, question.margin()));
         final List<String> remarks = Stability.remarks(pairs.logRatios(metric), armA, armB);
         if (hadTwoSpeeds) {
-            remarks.add("the machine ran at two speeds, but both forks of each pair ran at the same speed");
+            remarks.add("the speed of the machine changed, but this affected both forks of a pair equally");
         } else {
             remarks.addAll(0, Stability.groups(armA, armB, metric, question.margin()));
         }

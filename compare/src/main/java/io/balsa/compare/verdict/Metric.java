@@ -30,8 +30,8 @@ public enum Metric implements Quantity {
     private static final double LEAST_SHARE = 0.9;
 
     /**
-     * Forks are compared by processor time only up to this ratio of processor time to wall time. Above this ratio, other threads do part of
-     * the work. Then only the wall time shows how long the code waits for them.
+     * Maximum ratio of processor time to wall time. Above this ratio, other threads do part of the work. Forks are then compared by wall
+     * time, because only the wall time shows how long the code waits for those threads.
      */
     private static final double LARGEST_SHARE = 1.25;
 

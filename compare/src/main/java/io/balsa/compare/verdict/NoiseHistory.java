@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The known differences between measurements of identical code, by benchmark and quantity. One source is several sessions of the same
- * commit. The other source is recordings: long runs of identical code. The recordings are cut into parts that are each as long as a
- * session.
+ * Earlier measurements that show how much the results of identical code vary. There are two kinds of measurements. A session measures one
+ * commit at one time, and is compared with other sessions of that commit. A recording is a long run of identical code. It is cut into parts
+ * of the length of a session, and these parts are compared with each other.
  */
 public final class NoiseHistory {
     /** An empty history. */

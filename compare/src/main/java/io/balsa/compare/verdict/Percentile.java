@@ -7,8 +7,9 @@ import io.balsa.compare.fork.ForkRecord;
  *
  * <p>Each fork gives one value: this percentile of its own operations. So percentiles can use the same statistical test as mean times.
  *
- * <p>On a shared machine, other processes delay the slowest operations, so high percentiles vary more than the median. Their margins are
- * therefore multiples of the requested margin. With a margin of 5%, the 99th percentile may be slower by 25%, and the 99.9th by 50%.
+ * <p>On a shared machine, other processes delay the slowest operations, so high percentiles vary more than the median. The margins of high
+ * percentiles are therefore multiples of the requested margin. With a margin of 5%, a slowdown of 25% is accepted for the 99th percentile,
+ * and 50% for the 99.9th.
  */
 public enum Percentile implements Quantity {
     /** The median. */

@@ -4,9 +4,9 @@ package io.balsa.compare.verdict;
  * The question of every comparison: is B slower than A by more than a margin?
  *
  * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give a
- * wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third 98.75%.
- * An answer relies on only one end of the interval, and is wrong only if the true effect is beyond that end. For a 95% interval, this
- * happens in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
+ * wrong answer. To limit the total error rate, each look is allowed half the error rate of the previous look. The first uses 95% intervals,
+ * the second 97.5%, the third 98.75%. An answer relies on only one end of the interval, and is wrong only if the true effect is beyond that
+ * end. For a 95% interval, this happens in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of this look; the first look at a comparison has the number 1

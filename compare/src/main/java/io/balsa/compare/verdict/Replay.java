@@ -16,8 +16,8 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>A replayed comparison picks random blocks from the recording, and may pick a block more than once. It takes as many blocks as fit into
  * ten minutes. In each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first
- * way increases the times of B in one benchmark. The second way uses the forks of the third arm as B; that arm was really slowed down
- * during the recording.
+ * way increases the times of B in one benchmark. The second way needs a recording with a third arm, whose code was really slowed down. The
+ * forks of that arm are used as B.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */

@@ -6,8 +6,8 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The usual difference between measurements of identical code at different times. A session is one measurement of one commit. Its forks
- * cannot show this difference, even if there are many forks.
+ * The usual difference between measurements of identical code at different times. A session is one measurement of one commit. A single
+ * session cannot show this difference, even if it has many forks.
  *
  * <p>This is a random-effects model: a session measures the true value of the code plus a random deviation. The size of this deviation is
  * estimated from commits that were measured in several sessions. The estimate uses the distance of each session from the mean of its
@@ -32,7 +32,9 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     /** Minimum for the deviation that is estimated from recordings. It is needed because a recording may have little noise by chance. */
     private static final double LEAST = Math.log(1.01);
 
-    /** The sum of the squared distances of values from the mean of their group, and its degrees of freedom. */
+    /**
+     * A sum of squares, with its degrees of freedom. Each term is the squared distance between a value and the mean of the value's group.
+     */
     private record Pool(double squares, int degrees) {
         static Pool of(final List<double[]> groups) {
             double squares = 0;
@@ -49,7 +51,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     }
 
     /**
-     * Calculates the usual difference from earlier measurements. A level is the logarithm of a measured value.
+     * Uses earlier measurements to estimate how much sessions of identical code differ. A level is the logarithm of a measured value.
      *
      * @param recordings levels of the parts of each recording
      * @param commits levels of the sessions of each commit
@@ -92,6 +94,6 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     public String toString() {
         return "identical code differs by " + Percent.around(sigma) + " from one session to another, estimated from "
                 + (repetitions == 0 ? "" : repetitions + (repetitions == 1 ? " repetition and " : " repetitions and "))
-                + (recorded ? "the drift within recordings" : "a guess; record the real value with bench aa --record");
+                + (recorded ? "the drift within recordings" : "a guess; to measure the noise, run bench aa --record");
     }
 }

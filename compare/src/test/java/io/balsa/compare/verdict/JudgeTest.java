@@ -169,7 +169,7 @@ class JudgeTest {
         assertThat(unpaired(1.15, known).outcome()).isEqualTo(REGRESSED);
         assertThat(unpaired(1.04, known).outcome()).isEqualTo(INCONCLUSIVE);
         assertThat(unpaired(1.3, NoiseHistory.NONE).reasons())
-                .anyMatch(reason -> reason.contains("estimated from a guess; record the real value"));
+                .anyMatch(reason -> reason.contains("estimated from a guess; to measure the noise"));
         assertThat(unpaired(1.3, known).reasons()).anyMatch(reason -> reason.contains("8 repetitions and a guess"));
         assertThat(Judge.unpaired("b", arm(forks(20, 1, NOISY, 1), "A"), List.of(), Question.DEFAULT, known)
                         .outcome())

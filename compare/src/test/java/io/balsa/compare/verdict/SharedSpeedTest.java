@@ -50,7 +50,7 @@ class SharedSpeedTest {
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.EQUIVALENT);
         assertThat(verdict.reasons())
-                .contains("the machine ran at two speeds, but both forks of each pair ran at the same speed")
+                .contains("the speed of the machine changed, but this affected both forks of a pair equally")
                 .noneMatch(reason -> reason.contains("two groups"));
     }
 

@@ -172,7 +172,7 @@ final class BenchmarkSection {
         html.append("<div class=\"charts pair\">\n");
         figure(
                 html,
-                strips.caption() + ". Less is better. A line is a median, and a hollow mark is an outlier.",
+                strips.caption() + ". Less is better. Lines show medians, and hollow marks show outliers.",
                 strips.render(armA, armB));
         final ForkPairs pairs = benchmark.pairs();
         if (pairs != null) {

@@ -15,7 +15,10 @@ final class ForestPlot {
     private static final int AXIS = 32;
     private static final double LEAST_REACH = 5;
 
-    /** To show long intervals, the axis extends up to this multiple of the largest effect. An interval that goes beyond the axis is cut off. */
+    /**
+     * Limits how far the axis is extended to show long intervals, as a multiple of the largest effect. An interval that goes beyond the
+     * axis is cut off.
+     */
     private static final double LONGEST = 2.5;
 
     private final SavedComparison comparison;

@@ -90,7 +90,7 @@ final class ForkCharts {
         return new Chart(
                 group + "-order",
                 "pressure",
-                "Pressure on the machine, share of the time",
+                "Pressure on the machine, as a share of the time",
                 x,
                 List.of(
                         new Chart.Series(

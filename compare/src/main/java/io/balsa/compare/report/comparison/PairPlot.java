@@ -18,8 +18,8 @@ final class PairPlot {
     private static final double LEAST_REACH = 3;
 
     /**
-     * The axis ignores differences that are more than this many interquartile ranges beyond the quartiles. A difference that does not fit is
-     * drawn at the edge, with its value.
+     * Limit for outliers, measured in interquartile ranges beyond the quartiles. Outliers do not affect the length of the axis. A
+     * difference that does not fit on the axis is drawn at the edge, with its value.
      */
     private static final double FAR = 3;
 

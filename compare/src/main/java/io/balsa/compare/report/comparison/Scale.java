@@ -12,7 +12,7 @@ import java.util.List;
  * @param logarithmic whether the scale is logarithmic; {@code low} must then be above 0
  */
 public record Scale(double low, double high, boolean logarithmic) {
-    /** The scale is logarithmic if the largest value is more than this many times the smallest. */
+    /** The scale is logarithmic if the ratio of the largest value to the smallest value exceeds this limit. */
     private static final double WIDE = 4;
 
     private static final double MARGIN = 0.05;

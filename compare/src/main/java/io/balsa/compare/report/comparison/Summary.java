@@ -110,7 +110,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                     + " them.");
         }
         if (allocations(record, Outcome.REGRESSED).findAny().isPresent()) {
-            next.add("Find the code that allocates: an allocation profile of the new build shows the line.");
+            next.add("Find the code that allocates: look at an allocation profile of the new build.");
         }
         final long more = having(record, Outcome.INCONCLUSIVE)
                 .filter(verdict -> verdict.morePairs() != null)
@@ -127,8 +127,8 @@ public record Summary(Standing standing, String answer, String counts, String wo
                     + " comparison with saved results: scripts/bench ab "
                     + record.armA().environment().commit7());
         } else if (close > 0) {
-            next.add("Use a quieter machine, or another margin: more forks would not decide " + close
-                    + " of the inconclusive verdicts soon.");
+            next.add("Use a quieter machine or a different margin: it would take too many forks to decide " + close
+                    + " of the inconclusive verdicts.");
         }
         firstUnstable(record)
                 .ifPresent(verdict -> next.add("Find out why this benchmark is unstable: " + verdict.key() + ": "

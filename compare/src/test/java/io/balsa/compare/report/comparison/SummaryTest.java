@@ -86,8 +86,8 @@ class SummaryTest {
                 .containsExactly(
                         "Continue with --resume --minutes 2: this would probably decide 2 of the inconclusive"
                                 + " verdicts.",
-                        "Use a quieter machine, or another margin: more forks would not decide 1 of the inconclusive"
-                                + " verdicts soon.");
+                        "Use a quieter machine or a different margin: it would take too many forks to decide 1 of the"
+                                + " inconclusive verdicts.");
     }
 
     @Test
