@@ -10,7 +10,7 @@ final class ChangedTimers implements Timers {
     private @Nullable Timers timers;
     private long hash;
 
-    /** Sets the timers of the node. */
+    /** Sets the node's {@code Timers}, to which this object forwards the calls. */
     void connect(final Timers newTimers) {
         timers = newTimers;
     }

@@ -104,7 +104,7 @@ final class Replicas<C, Q, R> {
         return problem;
     }
 
-    /** Called when the run has ended without a problem so far. Returns a problem if no command had a result, because the run then proves nothing. */
+    /** Called at the end of a run that has found no problem. Returns an error if all commands failed, because such a run proves nothing. */
     @Nullable
     AssertionError end() {
         return hasResults
@@ -112,7 +112,7 @@ final class Replicas<C, Q, R> {
                 : fail("every command was rejected or threw an exception; for example: " + failed, null);
     }
 
-    /** Returns whether the states are compared after a command. */
+    /** Returns whether the states of the replicas must be compared after the command with this log index. */
     boolean isCompared(final long index) {
         return comparesAll || index % SAMPLE == 0;
     }
@@ -187,7 +187,8 @@ final class Replicas<C, Q, R> {
         final boolean isEarlier = comparesAll && first.isPrevious == result.isPrevious && first.before != result.before;
         final String when = isEarlier ? "before" : comparesAll ? "after" : "at or before";
         final String since = isEarlier
-                ? "look at the calls since the previous command: a timer, the start or end of a session, or onBatchEnd\n"
+                ? "check the callbacks that ran after the previous command: onTimer, onSessionOpened, onSessionClosed"
+                        + " or onBatchEnd\n"
                 : "";
         throw fail(
                 "replicas differ " + when + " this command: " + textAt(index) + line(first) + line(result) + "\n"

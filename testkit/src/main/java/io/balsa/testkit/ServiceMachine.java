@@ -250,8 +250,8 @@ class ServiceMachine implements SessionStateMachine {
             throw replicas.fail(
                     "loading a snapshot of the " + (isOfPrevious ? "previous" : "new") + " build" + problem
                             + "\n"
-                            + "until the new commandVersion is active, each build must load the snapshots of the"
-                            + " other",
+                            + "until the new commandVersion is active, each build must be able to load the"
+                            + " snapshots of the other",
                     e);
         }
         // Compare the hashes only if the same build wrote the snapshot: another build may save the same state in a
@@ -260,8 +260,8 @@ class ServiceMachine implements SessionStateMachine {
             throw replicas.fail(
                     "the state differs after a snapshot was saved and loaded: node=" + nodeId + ", appliedIndex="
                             + appliedIndex
-                            + "\nusual causes: a field that is missing in the snapshot, state that a load does not"
-                            + " replace, or the order of a HashMap",
+                            + "\nusual causes: a field that is missing in the snapshot, old state that loadSnapshot"
+                            + " does not replace, or the order of a HashMap",
                     null);
         }
     }
@@ -277,7 +277,7 @@ class ServiceMachine implements SessionStateMachine {
         registers.close();
     }
 
-    /** Counts an expired timer. Returns whether the service must be notified of it. The result is the same on all nodes. */
+    /** Counts an expired timer. Returns whether the service must be notified of this timer. The result is the same on all nodes. */
     final boolean takesTimer() {
         idleTimers++;
         return idleTimers <= MOST_IDLE_TIMERS;

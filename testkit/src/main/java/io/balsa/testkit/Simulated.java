@@ -99,7 +99,8 @@ public final class Simulated<C, Q, R> {
         /**
          * Sets the commands. Choose their arguments from a small set, such as five accounts, so that commands affect each other more often.
          *
-         * @param commands creates a random command. It may use only the given random numbers, so that runs can be repeated
+         * @param commands creates a random command. It must use no source of randomness except the given {@code Random}, so that runs can
+         *     be repeated
          */
         Simulated<C, Q, R> commands(Function<? super Random, ? extends C> commands);
     }
@@ -137,7 +138,7 @@ public final class Simulated<C, Q, R> {
                     && next instanceof TimedStateMachine timed
                     && timed.timedSince() <= old.commandVersion()) {
                 throw new IllegalArgumentException(
-                        "the new build would write clock entries that stop nodes of the previous build: timedSince="
+                        "nodes of the previous build would stop when the new build writes a clock entry: timedSince="
                                 + timed.timedSince() + ", previous commandVersion=" + old.commandVersion()
                                 + "; raise commandVersion, and return it from timedSince");
             }
@@ -269,8 +270,8 @@ public final class Simulated<C, Q, R> {
             run.writePage(
                     page,
                     name + ", seed " + run.seed(),
-                    intro + "\nEntries such as w=5 are placeholders. For each such entry, your state machine gets a"
-                            + " generated command with the same log index.",
+                    intro + "\nThis page shows the simulator's own commands in the log, such as w=5. Your state machine"
+                            + " gets one of your commands in place of each of them, at the same log index.",
                     (nodeId, build, registers) -> ServiceMachine.create(nodeId, build, registers, replicas));
             return page.toString();
         } catch (final IOException e) {

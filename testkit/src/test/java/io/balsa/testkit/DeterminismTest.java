@@ -87,7 +87,7 @@ class DeterminismTest {
         });
 
         assertThat(report).startsWith("replicas differ before this command: ");
-        assertThat(report).contains("since the previous command: a timer");
+        assertThat(report).contains("after the previous command: onTimer");
     }
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")

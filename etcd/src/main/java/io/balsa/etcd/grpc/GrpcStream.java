@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of gRPC.
  *
- * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. Answers are sent in the order of these method
- * calls. Everything else runs on the thread of the connection. Ownership: the stream keeps the bytes of an answer.
+ * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. All other methods run on the thread of the
+ * connection. Answers are sent in the order in which they were passed to the stream. Ownership: the stream keeps the bytes of an answer.
  */
 public final class GrpcStream {
     /** A stream with fewer unsent bytes than this is ready for the next answer. */
@@ -140,9 +140,9 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for an unlimited time, and that its handler keeps no large request in memory. Starts a timer that
-     * ends the call at the client's deadline, if there is one. Other calls end soon anyway, so they need no timer. Call this method at most
-     * once, on the thread of the connection.
+     * Declares that the call may last for an unlimited time, and that its handler keeps no large request in memory. If the client has set a
+     * deadline, this method starts a timer that ends the call at that deadline. Calls without this declaration end soon, so they need no
+     * timer. Call this method at most once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
      */

@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * Writes messages in the binary format.
  *
- * <p>The writer starts at the end of its buffer and moves to the front. So the length of a nested message is known when its prefix is
- * written, and one pass is enough.
+ * <p>The writer fills its buffer backwards. It writes a nested message first, and then puts the length prefix in front of that message.
+ * So it needs no separate pass to compute the lengths.
  *
- * <p>Threading: any thread. Ownership: the result contains copies.
+ * <p>Threading: any thread. Ownership: the result is a new array, which belongs to the caller.
  */
 public final class BinaryWriter {
     /** Wire type of strings, bytes, messages and packed lists. */

@@ -34,7 +34,7 @@ public final class JsonReader {
             }
             final T message = readMessage(json, type);
             if (json.nextToken() != null) {
-                throw new InvalidMessageException("text after the message: type=" + type.name());
+                throw new InvalidMessageException("unexpected text after the JSON message: type=" + type.name());
             }
             return message;
         } catch (final IOException e) {

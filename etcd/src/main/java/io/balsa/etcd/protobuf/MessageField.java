@@ -29,8 +29,8 @@ final class MessageField {
     private final MethodHandle getter;
 
     /**
-     * The type is looked up at its first use, because a message can contain messages of its own type. Two threads may both set this field,
-     * which is harmless.
+     * The type is looked up at its first use. The constructor cannot do this, because a message can contain messages of its own type. Two
+     * threads may both set this field, which is harmless.
      */
     private @Nullable MessageType<?> messageType;
 

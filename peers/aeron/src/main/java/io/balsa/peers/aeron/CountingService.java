@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the service's agent.
  */
 final class CountingService implements ClusteredService {
-    /** If a client accepts no answer for this long, the answer is dropped. */
+    /** If an answer cannot be sent to its client within this time, the answer is dropped. */
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[2 * Long.BYTES]);

@@ -31,7 +31,7 @@ final class StoreRequests {
         return ByteString.copyFromUtf8("/bench/" + (FIRST_NUMBER + number));
     }
 
-    /** Returns the tag of the put that wrote a value. */
+    /** Returns the first 8 bytes of a value. They are the tag that identifies the put request of this value. */
     static long tag(final ByteString value) {
         return value.asReadOnlyByteBuffer().getLong();
     }
