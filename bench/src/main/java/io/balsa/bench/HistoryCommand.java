@@ -53,9 +53,8 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--fingerprint",
             paramLabel = "F",
-            description =
-                    "Show the machine with this fingerprint. A part of the fingerprint is enough. Default: this"
-                            + " machine, but all machines on the HTML page.")
+            description = "Show the machine with this fingerprint. A part of the fingerprint is enough. Default: this"
+                    + " machine, but all machines on the HTML page.")
     private @Nullable String fingerprint;
 
     @Option(names = "--dirty", description = "Also show measurements of work trees with uncommitted changes.")

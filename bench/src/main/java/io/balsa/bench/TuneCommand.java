@@ -58,9 +58,8 @@ final class TuneCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             defaultValue = "20",
-            description =
-                    "Approximate duration of the search, at least 5 minutes. A longer search runs more and longer"
-                            + " trials, and finds smaller differences. Default: ${DEFAULT-VALUE}.")
+            description = "Approximate duration of the search, at least 5 minutes. A longer search runs more and longer"
+                    + " trials, and finds smaller differences. Default: ${DEFAULT-VALUE}.")
     private double minutes;
 
     @Option(
