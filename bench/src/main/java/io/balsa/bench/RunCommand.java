@@ -162,7 +162,7 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome, or the exit code for an invalid run if a valid run could not be added to the history
+     * @return the given outcome, or the exit code for an invalid run if the history or its page could not be updated
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {

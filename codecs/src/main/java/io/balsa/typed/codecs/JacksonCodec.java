@@ -30,7 +30,8 @@ import java.util.List;
  *       encoding as long as it is null, 0 or false. While the field has such a value, old builds can read what new builds write.
  *   <li>Decoding fails if the JSON has a field that the class does not have. To let old clients read the results of a newer service, annotate
  *       the class of the results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
- *   <li>If an object implements a sealed interface, its JSON contains the simple name of its class. So do not rename these classes.
+ *   <li>If the declared type of a value is a sealed interface, the JSON contains the simple name of the value's class. So do not rename
+ *       these classes.
  *   <li>Objects may be nested up to 200 levels deep. Deeper nesting causes an error.
  *   <li>The codec uses all Jackson modules on the class path, such as {@code jackson-datatype-jsr310} for {@code java.time}.
  * </ul>

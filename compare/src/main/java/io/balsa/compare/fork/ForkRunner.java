@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. If a fork fails or hangs, its record contains the failure.
  */
 public final class ForkRunner {
-    /** The time limit of a fork is its planned duration multiplied by this factor, plus {@link #MORE_PATIENCE}. */
+    /** A fork counts as hanging if it makes no progress for its planned duration times this factor, plus {@link #MORE_PATIENCE}. */
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);

@@ -168,7 +168,7 @@ public final class PressureProfiler implements InternalProfiler {
         }
     }
 
-    /** Returns how often the benchmark's threads have slept so far. */
+    /** Returns how often the benchmark's threads have slept, parked or waited so far. */
     private static long sleeps() {
         long sum = 0;
         for (final ThreadInfo thread : THREADS.getThreadInfo(THREADS.getAllThreadIds())) {
