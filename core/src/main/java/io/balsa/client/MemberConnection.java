@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *              address known   connected         a suitable node accepts
  *   LOOKING_UP -----------> CONNECTING -----> GREETING ---------------------> UP
  *      ^                      |                | the node is a follower      |
- *      | try the next node    |                | and knows no leader         | the node no longer leads
+ *      | try the next node    |                | and knows no leader         | the node no longer leads, and knows no new leader
  *      |                      |                +----------> LISTENING <------+
  *   PAUSING                   |                                |
  *      ^   failed, silent, time is up                          |

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So if any member may run that release, the
- * leader marks the limit as {@link #conditional}. A conditional limit takes effect only if an earlier entry has already set a limit.
+ * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So the leader marks the limit as
+ * {@link #conditional}, unless it knows that all members support limits. A conditional limit takes effect only if an earlier entry has
+ * already set a limit.
  *
  * <p>Threading: stateless.
  */

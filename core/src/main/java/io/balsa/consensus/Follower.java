@@ -58,9 +58,9 @@ final class Follower {
     }
 
     /**
-     * Forgets the read round, and the index up to which this log matches the leader's log. Called for a new leader, and when the connection
-     * to the leader breaks. While disconnected, the leader may lose its disk and be elected again in the same term. The leader would then
-     * mistake old answers for answers to its new entries and rounds.
+     * Forgets the read round, and the index up to which this log matches the leader's log. This is also needed when the connection to the
+     * leader breaks. While disconnected, the leader may lose its disk and be elected again in the same term. The leader would then mistake
+     * old answers for answers to its new entries and rounds.
      */
     void forgetAnswers() {
         matchedIndex = 0;

@@ -77,7 +77,7 @@ final class Replication {
 
     /**
      * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. Without this limit,
-     * a witness could have more entries than all other voters, and would reject every candidate. If a majority needed the vote of that
+     * a witness could have more entries than every full voter, and would reject every candidate. If a majority needed the vote of that
      * witness, the group could never elect a leader again.
      */
     private long lastIndexForWitnesses() {

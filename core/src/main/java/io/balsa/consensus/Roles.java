@@ -300,7 +300,7 @@ final class Roles {
         return true;
     }
 
-    /** Returns whether this node can become leader and has a higher priority than a candidate. */
+    /** Returns whether this node can become leader and has a higher priority than a candidate. Otherwise its vote ignores priorities. */
     boolean outranks(final int priority) {
         return isPromotable() && priority < state.config().priority();
     }
