@@ -388,7 +388,7 @@ public final class LogInspector {
 
     /**
      * Finds the log's first segment. If entries are missing (a gap) but the newest snapshot covers them, the log begins after the gap.
-     * A gap has three possible causes: a snapshot replaced the log, files were being prepared for reuse, or old entries are damaged.
+     * Such a gap has three possible causes: a snapshot replaced the log, files were being prepared for reuse, or old entries are damaged.
      * If the manifest is lost and the snapshot covers no gap, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {

@@ -126,8 +126,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Verifies a range of entries that starts at {@code nextIndex}. The range ends before the first later entry that the segment's offset
-     * index lists. It contains only committed entries.
+     * Verifies a range of entries that starts at {@code nextIndex}. The range ends before the next entry that the segment's offset index
+     * lists, or at the last committed entry if that comes first.
      */
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {

@@ -21,7 +21,7 @@ import io.balsa.consensus.quorum.VoteResult;
  * <p>If there is no suitable node, this node stays leader, rejects writes, and answers queries. If it cannot even answer queries, it steps
  * down, but only if the other nodes can form a majority without it.
  *
- * <p>Commits can also be stuck because a majority stores the entries, but only in one zone; see {@code ZoneRule}. This node then stays
+ * <p>Commits can also be stuck because a majority stores the entries, but not in two zones; see {@code ZoneRule}. This node then stays
  * leader, because no other leader could commit either.
  *
  * <p>Commits count as stuck only after a time limit. The leader extends this limit if a voter makes progress, or is receiving long
