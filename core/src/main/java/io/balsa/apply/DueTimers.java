@@ -29,7 +29,7 @@ final class DueTimers {
         this.batch = batch;
     }
 
-    /** Replaces the ids with the ids of the timers in a bucket of the timing wheel. */
+    /** Discards the stored ids. Then copies and sorts the ids of the timers in the given bucket of the timing wheel. */
     void fill(final TimerBuckets buckets, final int bucket) {
         count = buckets.count(bucket);
         taken = 0;

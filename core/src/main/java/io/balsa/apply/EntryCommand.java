@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command that is read directly from the log entry. The view ends at the end of the command, so the state machine cannot read other
- * entries.
+ * A command that is read directly from its log entry, without a copy. The buffer that the state machine gets ends where the command ends,
+ * so the state machine cannot read other entries.
  *
  * <p>Threading: the apply thread. Ownership: {@link StateMachine#apply} borrows it.
  */

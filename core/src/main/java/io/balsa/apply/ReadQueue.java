@@ -194,7 +194,8 @@ public final class ReadQueue {
      * Rejects all queries that wait for entries after {@code index}. This is necessary if this node has lost the leader
      * that confirmed these queries. The node might never receive these entries, for example if it was removed from the cluster.
      *
-     * @param index must not be lower than any index that the state machine may already have applied
+     * @param index highest log index that queries may still wait for. It must be at least the highest index that the state machine may
+     *     already have applied
      */
     public void refuseBeyond(final long index) {
         long position = head.getAcquire();

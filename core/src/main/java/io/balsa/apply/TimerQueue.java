@@ -134,10 +134,10 @@ final class TimerQueue {
     }
 
     /**
-     * Replaces all timers. Some of the new timers may be due already, because a snapshot can be taken between two timers that expire at the
-     * same log entry.
+     * Replaces all timers with the given timers. Some of them may be due already: several timers can expire at the same log entry, and a
+     * snapshot can be taken when only some of these have fired.
      *
-     * @param timers as {@link #toArray} returns them
+     * @param timers the id and the expiry of each timer, in the format of {@link #toArray}
      */
     void load(final long time, final long[] timers) {
         index.clear();

@@ -110,8 +110,8 @@ public record RemainingNode(
                 nodes.stream().filter(node -> node.origin() != 0).toList();
         for (final RemainingNode node : known) {
             if (node.origin() != known.get(0).origin()) {
-                throw new IllegalArgumentException("the cluster was started twice, and the directories hold"
-                        + " different logs: " + known.get(0).directory() + " has origin "
+                throw new IllegalArgumentException("the cluster was started twice with empty directories, so"
+                        + " there are different logs: " + known.get(0).directory() + " has origin "
                         + Origin.text(known.get(0).origin()) + ", " + node.directory() + " has "
                         + Origin.text(node.origin()) + "; specify only the directories of the log to keep");
             }

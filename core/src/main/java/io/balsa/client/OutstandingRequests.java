@@ -90,7 +90,7 @@ final class OutstandingRequests {
         return oldest;
     }
 
-    /** Returns the sequence that the next request will have. */
+    /** Returns the sequence number that the next added request will get. */
     long next() {
         return next;
     }
@@ -237,7 +237,7 @@ final class OutstandingRequests {
         return isUnanswered(sequence) && carriers[slot(sequence)] == null;
     }
 
-    /** Returns whether a request was sent on this connection, which is still open. */
+    /** Returns whether the request was sent on the given connection, and that connection has not been lost since then. */
     boolean isSentOn(final SendBuffer connection, final long sequence) {
         return carriers[slot(sequence)] == connection;
     }

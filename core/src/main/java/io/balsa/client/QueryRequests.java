@@ -352,8 +352,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Moves a query to the leader, because the state of the chosen node is too old for it. Returns whether the query was moved. The other
-     * queries stay with the chosen node.
+     * Resends a query to the leader, after the node that was chosen for queries has replied that its own state is too old. All other
+     * queries still go to the chosen node. Returns whether the query was resent.
      */
     private boolean moveToLeader(final long sequence) {
         final boolean isMoved =

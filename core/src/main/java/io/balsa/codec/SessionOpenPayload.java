@@ -57,7 +57,7 @@ public final class SessionOpenPayload {
     /**
      * Returns the owner of the session, or null if it has none.
      *
-     * @param header header of the entry, at the start of its payload
+     * @param header decoder that wraps the SBE message header, which is at the start of the entry's payload
      */
     public static @Nullable String owner(final MessageHeaderDecoder header, final int payloadLength) {
         final int blockEnd = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();

@@ -8,8 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. The payload is empty, or contains two stamps, or contains the origin
- * of the log. The origin is a random number that identifies the log, encoded as a {@code TermStartEntry} of the entry schema.
+ * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. The payload has one of three forms: it is empty, it contains the
+ * origin of the log, or it contains two stamps. The origin is a random number that identifies the log. It is encoded as a
+ * {@code TermStartEntry} of the entry schema. The stamps are explained below, and have this layout:
  *
  * <pre>
  *   0        2                4
@@ -18,9 +19,9 @@ import org.agrona.MutableDirectBuffer;
  *   +--------+----------------+
  * </pre>
  *
- * <p>The <em>stamp</em> is a random number that identifies the leader's process. The <em>previous stamp</em> is the stamp that this
- * leader's log contains for the previous term. Both stamps fit into the padding of an empty frame. So the entry needs no extra space, and a
- * node with a full disk still accepts it.
+ * <p>The <em>stamp</em> is a random number that identifies the leader's process. The <em>previous stamp</em> is copied from the first entry
+ * of the previous term in the leader's log. Both stamps fit into the padding of a frame without a payload. So the stamps do not make the
+ * entry longer, and a node with a full disk still accepts it.
  *
  * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */

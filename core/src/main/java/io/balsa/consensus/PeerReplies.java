@@ -61,10 +61,10 @@ final class PeerReplies {
     }
 
     /**
-     * Stores an answer that only shows the leader that this node still follows it. It is sent as an append reply that rejects index 0. The
-     * leader does not treat this reply as a real rejection.
+     * Stores a reply whose purpose is to tell the leader that this node is still its follower. The reply has the form of an append reply
+     * that rejects index 0. The leader does not treat it as a real rejection.
      *
-     * @param hasRoom whether a long message is arriving from the leader, and the node expects to have room for it
+     * @param hasRoom true if this node is still receiving a long message from the leader, and expects to have space for that message
      */
     void owePresenceReply(final int peerId, final boolean hasRoom) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM | (hasRoom ? RECEIVING : 0));

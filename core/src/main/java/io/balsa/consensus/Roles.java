@@ -332,12 +332,12 @@ final class Roles {
      * Handles the commit index and its term in a vote request or vote reply. If this node has an entry with that index and term, its log
      * matches the sender's log up to that entry (paper, 5.3). So the node commits up to that index.
      *
-     * <p>Without this rule, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The only
-     * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
-     * refuses this vote if its own log is longer.
+     * <p>Without this rule, a group could be blocked. A leader steps down after it has applied its own removal. The only remaining voter
+     * may not know that the removal is committed. It then needs the vote of the removed node, which refuses if its own log is longer.
      *
      * <p>Messages of a later term are ignored, because the entry may have been committed in that term. Otherwise this node could report
-     * the commit to a member whose older leader has a different entry at that index. In older releases, that conflict stops the member.
+     * the commit to a member that still follows a leader of an earlier term. That leader may have a different entry at that index. In older
+     * releases, this conflict stops the member.
      */
     void onCommitTold(final long index, final long term) {
         if (isLeader()

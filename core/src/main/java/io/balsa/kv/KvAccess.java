@@ -200,8 +200,8 @@ final class KvAccess {
     }
 
     /**
-     * Answers with the rights of the current user. While the rights are not enabled, requests have no user, so the answer contains no users
-     * or roles.
+     * Responds with the rights of the user who sent the current request. While access control is disabled, requests have no user, so the
+     * response contains no users or roles.
      */
     void describeOwn(final ResponseWriter response) {
         describe((rights.isEnabled() ? rights.of(currentUser) : KvRights.NONE).encode(), response);

@@ -49,7 +49,7 @@ final class KvResultLayout {
 
     /** Records were omitted because of the read's limit. */
     static final int HAS_MORE = 1;
-    /** The response had no space for all records. */
+    /** Records were omitted because they did not fit into the response. */
     static final int IS_CUT = 2;
     /** All conditions of the nested transaction were fulfilled. */
     static final int IS_THEN = 4;

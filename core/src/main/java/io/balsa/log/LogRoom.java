@@ -47,7 +47,7 @@ final class LogRoom {
         this.roomToOverwrite = roomToOverwrite;
     }
 
-    /** Returns whether there is room for this many bytes of frames that are appended together. May create a file. */
+    /** Returns whether the log has room to append a batch of frames with the given total length. May create the next segment's file. */
     boolean isFor(final int frameBytes) {
         final int reservedBytes = Math.max(LEAST_RESERVED_BYTES, tail.segment().capacity() / RESERVED_PART);
         return roomToOverwrite.isEnough()

@@ -212,8 +212,8 @@ final class SegmentCursor implements LogCursor {
         }
         segment = found;
         buffer = found.buffer();
-        // Prepare the checksum now, because the cursor may allocate only when it moves to another segment. Its first
-        // use may come much later: entries from the append buffer need no checksum.
+        // Prepare the checksum calculator now: the cursor may allocate only when it moves to another segment. The first
+        // checksum may be computed much later, because entries from the append buffer need no checksum.
         checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapped file, so first write the buffered frames to the file.

@@ -58,9 +58,9 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the scan stopped at a complete entry with the wrong index or term, which is damage. Returns false if that entry has
-     * the right index and term. In that case, the entry was incomplete until the scan set the unwritten sectors to zero, so it counts as a
-     * torn write.
+     * Returns whether the scan stopped at a complete entry with the wrong index or term. Such an entry means that the log is damaged. The
+     * scan can also stop at an incomplete entry that becomes complete when the scan sets the unwritten sectors to zero. If that entry has
+     * the right index and term, it counts as a torn write, and this method returns false.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();
@@ -74,8 +74,8 @@ final class SegmentScan {
     /**
      * Returns whether a complete frame begins at an offset, with an index in the given range.
      *
-     * <p>The range makes this check fast enough for every offset of a large segment. With only a lower limit for the index, half of all
-     * offsets in random data would pass and need a checksum. These checksums would take hours.
+     * <p>The checksum is computed only if the index is in the range. So the caller can afford to test every offset of a large segment.
+     * Without the upper limit, half of all offsets in random data would pass the index test. Computing their checksums would take hours.
      */
     boolean isFrameOf(final long leastIndex, final long mostIndex, final int at) {
         return canBeEntry(buffer, at, leastIndex, mostIndex) && isFrame(at);

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * already cut. The record is then invalid, or removes nothing.
  *
  * <p>The emptied file becomes the spare. It is not deleted, because the log relies on its space: for the entries that replace the removed
- * ones, and for the first entries of new leaders. It uses an existing file name, because a full disk may have no space for a new name.
+ * ones, and for the first entries of new leaders. The spare gets the file name of the first removed segment, because a full disk may have
+ * no space for a new directory entry.
  *
  * @param fromIndex first removed index
  * @param fromOffset offset of its frame

@@ -154,7 +154,10 @@ final class TwoSlotFile implements AutoCloseable {
         return file.word(WORD_OFFSET);
     }
 
-    /** Reads the value of {@link #word} from the file. Returns 0 if this fails and slot 1 was already found unreadable. */
+    /**
+     * Reads the value of {@link #word} from the file. The word is in slot 1. If an earlier read of that slot failed and this read fails
+     * too, returns 0 instead of throwing.
+     */
     long readWord() throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try {

@@ -43,8 +43,8 @@ public final class OwnHost {
     }
 
     /**
-     * Returns whether a host is a loopback address on every machine. Among host names, this is true only for {@code localhost}. A machine's
-     * own name does not count: on Debian, it resolves to a loopback address, but only on that machine.
+     * Returns whether every machine resolves {@code host} to a loopback address. This is true for a loopback IP address and for the name
+     * {@code localhost}. It is false for a machine's own name: Debian resolves that name to a loopback address, but other machines do not.
      *
      * @param address the address of the host on this machine
      */

@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the messages about snapshots, and passes them on if their values are valid. The caller has already checked
- * their heads.
+ * Decodes the messages about snapshots, and passes them to the handler if their fields are valid. The caller has already checked the header
+ * of each message.
  *
  * <p>Threading: the transport's thread. Allocates a {@link SnapshotId} per message. This is acceptable, because snapshots are not sent in
  * steady state.

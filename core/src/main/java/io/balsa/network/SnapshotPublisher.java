@@ -58,7 +58,8 @@ public final class SnapshotPublisher {
     /**
      * Offers a snapshot.
      *
-     * @param leastIndex the follower may use any other snapshot that includes this index; from 1 to the index of the offered snapshot
+     * @param leastIndex lowest snapshot index that is sufficient for the follower. Instead of the offered snapshot, the follower may use
+     *     any snapshot with at least this index. The value is from 1 to the index of the offered snapshot
      */
     public boolean sendOffer(final int peerId, final long term, final SnapshotId id, final long leastIndex) {
         offer.wrap(

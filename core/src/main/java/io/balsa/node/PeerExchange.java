@@ -5,8 +5,8 @@ import io.balsa.network.Transport;
 
 /**
  * Keeps the connections to the other members, and exchanges all information that is not part of the consensus messages. Each member reports
- * up to which index its log is durable and committed, and the log's origin (its random id). It also sends its command version, its zone,
- * hashes of its state, and addresses.
+ * the index of its last entry that is both committed and durable. The member also sends the origin (the random id) of its log, its command
+ * version, its zone, hashes of its state, and addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */

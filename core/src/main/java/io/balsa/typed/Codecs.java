@@ -3,13 +3,14 @@ package io.balsa.typed;
 import java.util.function.ToIntFunction;
 
 /**
- * The types of a service and how they are encoded. Define this record as a constant that the state machine and the clients share.
+ * The codecs for the commands, queries and results of a service. Keep one instance in a constant, and use it in both the state machine and
+ * the clients.
  *
  * @param <C> commands, which change the state
  * @param <Q> queries, which only read the state
  * @param <R> results of commands and queries
- * @param neededVersion returns the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that the service must have to
- *     apply a command
+ * @param neededVersion function that returns, for a command, the lowest
+ *     {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that the service needs to apply it
  */
 public record Codecs<C, Q, R>(
         Codec<C> commands, Codec<Q> queries, Codec<R> results, ToIntFunction<? super C> neededVersion) {

@@ -40,9 +40,9 @@ final class SavedState implements StateSnapshot {
     }
 
     /**
-     * Copies the bytes. An {@code OutOfMemoryError} need not stop the node, because the state is still intact. So it is replaced with an
-     * exception. The exception must not have the error as its cause, because such a cause stops the node. All other nodes would then stop
-     * too, because they save a state of the same size.
+     * Returns a copy of the bytes that {@code save} returns. If the heap is too small, the state is still intact, and the node can keep
+     * running. So this method throws an exception instead of the {@code OutOfMemoryError}. The error must not be set as the cause of that
+     * exception, or the node would stop. All other nodes would stop too, because they save a state of the same size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {

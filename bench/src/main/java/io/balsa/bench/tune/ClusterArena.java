@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * behind.
  */
 final class ClusterArena implements Arena, AutoCloseable {
-    /** Estimated seconds to start three processes, elect a leader and kill them. */
+    /** Estimated time, in seconds, to start three node processes, wait until they elect a leader, and kill the processes. */
     static final double OVERHEAD_SECONDS = 4;
 
     /** Minimum share of an open loop's commands that must have an answer when the loop ends. */

@@ -51,9 +51,9 @@ public record HistoryRecord(
     }
 
     /**
-     * Another commit that was measured at the same time as the commit of this record, and how the two differ.
+     * A comparison of this history record's commit with another commit. Both commits were measured at the same time.
      *
-     * @param commit full hash
+     * @param commit full hash of the other commit
      * @param effects differences between the two commits, keyed by the name of the metric
      */
     public record Against(String commit, Map<String, Estimate> effects) {}

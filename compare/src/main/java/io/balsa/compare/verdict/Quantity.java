@@ -39,8 +39,8 @@ public interface Quantity {
     }
 
     /**
-     * Estimates how build B differs from build A, from forks that took turns. There must be at least {@link SignedRank#fewestPairs} pairs
-     * for this confidence.
+     * Estimates how build B differs from build A, from forks of A and B that ran alternately. There must be at least
+     * {@link SignedRank#fewestPairs} pairs for the given confidence.
      */
     default Estimate paired(final ForkPairs pairs, final double confidence) {
         return SignedRank.of(pairs.logRatios(this), confidence);

@@ -29,7 +29,7 @@ public final class MembershipRefusedException extends RuntimeException {
             this.text = text;
         }
 
-        /** Returns a short text for the reason, without values. */
+        /** Returns a short text for the reason. Unlike the exception message, it does not contain the membership or the change. */
         public String text() {
             return text;
         }

@@ -63,10 +63,11 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     /**
-     * Creates the folder of a cluster, or updates the folder of a stopped cluster and keeps its data. Does not start any node.
+     * Creates the folder of a cluster, without starting any node. If the folder already holds a stopped cluster, this method rewrites the
+     * settings of its nodes and keeps their data.
      *
      * @param size number of nodes, 1 to {@link #MAX_SIZE}
-     * @param firstPort first port to try; each node gets two free ports
+     * @param firstPort port at which the search for free ports starts; each node gets two ports
      * @throws ClusterException when the folder holds a running cluster or a cluster of another size, or when the folder cannot be written
      * @throws IllegalArgumentException for a size or a setting of the profile that is out of range
      */

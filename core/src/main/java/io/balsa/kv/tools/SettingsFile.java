@@ -76,7 +76,7 @@ public final class SettingsFile {
                 .replace(BYTE_ORDER_MARK, "");
     }
 
-    /** Returns whether a part of a file's text was decoded correctly. */
+    /** Returns whether text from a file shows no sign of a wrong encoding: no replacement character and no zero character. */
     public static boolean isReadable(final String text) {
         // A UTF-16 file without a byte order mark is wrongly decoded as UTF-8. Its text then has a zero character next
         // to each letter.

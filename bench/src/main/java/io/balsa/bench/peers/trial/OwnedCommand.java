@@ -16,8 +16,8 @@ public final class OwnedCommand {
     private OwnedCommand() {}
 
     /**
-     * Returns the given command, wrapped so that its process ends with the starting thread. No additional process is created, so the
-     * process id is that of the given command.
+     * Returns a command line that runs the given command. The kernel kills the process when the thread that started it ends. The wrapper
+     * {@code setpriv} replaces itself with the given command, so the caller gets the process id of that command.
      */
     public static List<String> of(final List<String> command) {
         final List<String> owned = new ArrayList<>();
