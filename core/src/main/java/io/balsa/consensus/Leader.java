@@ -256,6 +256,11 @@ final class Leader {
         progress.onHeartbeatAnswered(state.lastIndex());
     }
 
+    void onUnreachable(final int slot, final int peerId) {
+        tracker.progressAt(slot).onUnreachable();
+        reads.onPeerUnreachable(peerId);
+    }
+
     void onSnapshotRequest(final int slot, final long minIndex) {
         final Progress progress = tracker.progressAt(slot);
         progress.onHeard();

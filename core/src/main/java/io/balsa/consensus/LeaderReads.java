@@ -61,6 +61,10 @@ final class LeaderReads {
         peers.onRequest(peerId, readId, unanimous);
     }
 
+    void onPeerUnreachable(final int peerId) {
+        peers.onUnreachable(peerId);
+    }
+
     void forfeitLease() {
         leaseForfeited = true;
     }

@@ -27,11 +27,10 @@ final class PeerReads {
      */
     void onRequest(final int peerId, final long readId, final boolean unanimous) {
         final Slot slot = slotOf(peerId);
-        if (!unanimous && slot.begunReadId != 0 && slot.isUnanimous) {
+        if (!unanimous) {
             // The follower no longer needs confirmation by all voters, for example because it restarted with an intact
-            // directory. Discard its old request, which would block its reads while any voter is down.
-            slot.begunReadId = 0;
-            begunCount--;
+            // directory. Its old request would block its reads while any voter is down.
+            discardRecoveryRequest(slot);
         }
         if (slot.begunReadId == readId) {
             return;
@@ -39,6 +38,29 @@ final class PeerReads {
         waitingCount += slot.waitingReadId == 0 ? 1 : 0;
         slot.waitingReadId = readId;
         slot.isWaitingForAll = unanimous;
+    }
+
+    /**
+     * Handles a broken connection. The follower may restart with its intact directory and then win an election, so it must no longer count
+     * as silent. A follower that is still silent repeats its request.
+     */
+    void onUnreachable(final int peerId) {
+        for (final Slot slot : slots) {
+            if (slot.peerId == peerId) {
+                discardRecoveryRequest(slot);
+            }
+        }
+    }
+
+    private void discardRecoveryRequest(final Slot slot) {
+        if (slot.begunReadId != 0 && slot.isUnanimous) {
+            slot.begunReadId = 0;
+            begunCount--;
+        }
+        if (slot.waitingReadId != 0 && slot.isWaitingForAll) {
+            slot.waitingReadId = 0;
+            waitingCount--;
+        }
     }
 
     /** Returns whether any follower's reads are ready for the next round of confirmation. */

@@ -410,7 +410,7 @@ final class Roles {
     void onPeerUnreachable(final int peerId) {
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
-            tracker.progressAt(slot).onUnreachable();
+            leader.onUnreachable(slot, peerId);
         } else if (peerId == state.leaderId()) {
             follower.forgetAnswers();
         }

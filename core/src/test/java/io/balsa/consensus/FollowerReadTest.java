@@ -7,6 +7,8 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /**
  * Tests reads on a follower, which the leader must confirm: dissertation, section 6.4. Each read has exactly one result: ready or rejected.
@@ -358,6 +360,28 @@ class FollowerReadTest {
         assertThat(leader.drain("read")).isEmpty();
 
         leader.raft().onHeartbeatReply(2, 1, 1);
+        assertThat(leader.drain("read")).containsExactly("read-reply to=5 term=1 read=900 index=1");
+    }
+
+    /** Node 2 restarts with its intact directory, and asks for no read. Its old request has begun, or still waits for a round. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWaitForAFollowerAgainAfterItsConnectionBroke(final boolean hasBegun) {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(5);
+        leader.raft().onReadRequest(2, 1, 5, true);
+        if (hasBegun) {
+            leader.drain();
+        }
+        leader.raft().onPeerUnreachable(2);
+
+        leader.raft().onReadRequest(5, 1, 900, true);
+        leader.drain();
+        final long round = hasBegun ? 2 : 1;
+        leader.raft().onHeartbeatReply(3, 1, round);
+        leader.raft().onHeartbeatReply(4, 1, round);
+        assertThat(leader.drain("read")).isEmpty();
+
+        leader.raft().onHeartbeatReply(2, 1, round);
         assertThat(leader.drain("read")).containsExactly("read-reply to=5 term=1 read=900 index=1");
     }
 
