@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.consensus.membership.MembershipChange.Transition;
 import io.balsa.disk.StorageException;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.snapshot.SnapshotCopy;
@@ -115,6 +116,26 @@ class WitnessNodeTest {
         assertThat(done).isNotDone();
         cluster.await(done::isDone);
         assertThat(done.join()).hasToString("voters=(1 3) witnesses=(3)");
+    }
+
+    @Test
+    void shouldApplyAllOperationsOfAChangeThatRemovesAFullVoter() {
+        cluster.change(ADD);
+
+        cluster.change(MembershipChange.builder().update(1).remove(2).build());
+
+        assertThat(cluster.node(1).status().membership()).hasToString("voters=(1 3) witnesses=(3)");
+    }
+
+    @Test
+    void shouldKeepAnExplicitTransitionThatRemovesAFullVoter() {
+        cluster.change(ADD);
+
+        cluster.change(MembershipChange.builder().remove(2).transition(Transition.EXPLICIT).build());
+
+        assertThat(cluster.node(1).status().membership().isJoint()).isTrue();
+        cluster.change(MembershipChange.leaveJoint());
+        assertThat(cluster.node(1).status().membership()).hasToString("voters=(1 3) witnesses=(3)");
     }
 
     @Test
