@@ -1,6 +1,8 @@
 package io.balsa.node;
 
 import java.util.concurrent.ThreadFactory;
+import org.agrona.concurrent.AgentRunner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the threads of a node, and waits for them. An interrupt does not end such a wait. This class can also run work with the interrupt
@@ -22,6 +24,13 @@ final class NodeThreads {
         final Thread thread = factory.newThread(work);
         thread.setName(name + nodeId);
         return thread;
+    }
+
+    /** Stops an agent, if it has a thread of its own. Interrupts that thread after the timeout, or never if the timeout is 0. */
+    static void stop(final @Nullable AgentRunner runner, final int timeoutMs) {
+        if (runner != null) {
+            runner.close(timeoutMs, thread -> {});
+        }
     }
 
     /** Waits until a thread has ended. If the caller is interrupted, it still waits, and stays interrupted. */

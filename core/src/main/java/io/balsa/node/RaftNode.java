@@ -57,6 +57,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private final @Nullable AgentRunner segmentCycle;
     private final @Nullable AgentRunner snapshotCycle;
     private final @Nullable InvokedAgents invokedAgents;
+    private final Object closeLock = new Object();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     /** Whether a thread is closing the node. If so, that thread signals the stop to {@code awaitStop}. */
@@ -325,6 +326,10 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      */
     @Override
     public void close() {
+        if (Thread.holdsLock(closeLock)) {
+            // This thread is closing the state machine, whose close method has closed the node again.
+            return;
+        }
         closing = true;
         if (invokedAgents != null) {
             invokedAgents.runOutsideCycle(this::closeOnThisThread);
@@ -371,13 +376,15 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     private void closeAndTell() {
         try {
-            closeOnce();
+            synchronized (closeLock) {
+                closeOnce();
+            }
         } finally {
             stopped.countDown();
         }
     }
 
-    private synchronized void closeOnce() {
+    private void closeOnce() {
         if (closed) {
             return;
         }
@@ -385,10 +392,10 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         if (dutyCycle != null && failure.get() == null) {
             depart();
         }
-        closeRunner(dutyCycle, NO_TIMEOUT);
-        closeRunner(syncCycle, NO_TIMEOUT);
-        closeRunner(segmentCycle, NO_TIMEOUT);
-        closeRunner(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
+        NodeThreads.stop(dutyCycle, NO_TIMEOUT);
+        NodeThreads.stop(syncCycle, NO_TIMEOUT);
+        NodeThreads.stop(segmentCycle, NO_TIMEOUT);
+        NodeThreads.stop(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
         CloseHelper.close(invokedAgents);
         parts.close();
         NodeEvents.closed(config.nodeId());
@@ -451,12 +458,6 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             parts.gracefulStop().await(GRACEFUL_STOP_TIMEOUT_MS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void closeRunner(final @Nullable AgentRunner runner, final int timeoutMs) {
-        if (runner != null) {
-            runner.close(timeoutMs, thread -> {});
         }
     }
 

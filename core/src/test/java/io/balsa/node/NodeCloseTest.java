@@ -80,6 +80,47 @@ class NodeCloseTest {
         assertThat(node.failure()).isNull();
     }
 
+    /** A service may be the state machine and also own the node. Its one close method then closes the node. */
+    @ParameterizedTest
+    @EnumSource(ThreadingMode.class)
+    void shouldCloseWhenTheStateMachineClosesItAgain(final ThreadingMode mode) {
+        final AtomicReference<RaftNode> owned = new AtomicReference<>();
+        final AtomicBoolean isServiceClosed = new AtomicBoolean();
+        final StateMachine service = new StateMachine() {
+            @Override
+            public void apply(final CommittedCommand command, final ResponseWriter response) {}
+
+            @Override
+            public void query(
+                    final DirectBuffer buffer, final int offset, final int length, final ResponseWriter response) {}
+
+            @Override
+            public void close() {
+                CloseHelper.close(owned.get());
+                isServiceClosed.set(true);
+            }
+        };
+        final RaftNode node =
+                RaftNode.launch(settings(directory).threadingMode(mode).build(), service);
+        owned.set(node);
+
+        node.close();
+
+        assertThat(isServiceClosed).isTrue();
+    }
+
+    @Test
+    void shouldCloseWhileTheCallerHoldsItsMonitor() throws InterruptedException {
+        final RaftNode node = launch(FatalErrorPolicy.log());
+
+        synchronized (node) {
+            node.close();
+        }
+
+        node.awaitStop();
+        assertThat(node.failure()).isNull();
+    }
+
     @Thorough
     @Test
     void shouldReportTheReasonWhenItsThreadIsInterrupted() throws InterruptedException {
