@@ -125,6 +125,9 @@ final class TlsSelector extends AbstractSelector {
     @Override
     public int selectNow() throws IOException {
         removeCancelled();
+        // An owner that only polls its channels never empties these queues.
+        unread.removeIf(key -> !key.isValid());
+        resumed.removeIf(key -> !key.isValid());
         inner.selectNow(NO_ACTION);
         return 0;
     }

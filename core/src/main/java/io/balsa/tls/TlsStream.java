@@ -271,6 +271,8 @@ final class TlsStream {
         final SSLEngineResult result;
         try {
             result = engine.unwrap(in, decrypted);
+        } catch (final RuntimeException e) {
+            throw checked(e);
         } finally {
             decrypted.flip();
         }
@@ -288,10 +290,17 @@ final class TlsStream {
         final SSLEngineResult result;
         try {
             result = engine.wrap(sources, offset, length, out);
+        } catch (final RuntimeException e) {
+            throw checked(e);
         } finally {
             out.flip();
         }
         return result.getStatus() == Status.OK ? result.bytesConsumed() : NO_ROOM;
+    }
+
+    /** The engine of JDK 17 passes on unchecked exceptions of key and trust managers. They must end only this connection, not the node. */
+    private static SSLException checked(final RuntimeException e) {
+        return new SSLException(e.toString(), e);
     }
 
     /** Handles protocol messages on an open connection, such as a key update. */

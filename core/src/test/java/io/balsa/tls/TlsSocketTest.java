@@ -7,27 +7,27 @@ import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests connections over loopback. The server sends every byte back. */
 class TlsSocketTest {
     private static final int MEBIBYTE = 1 << 20;
-    /** Only a failing test reaches this time limit. */
-    private static final long DEADLINE_NS = 20_000_000_000L;
 
     @TempDir
     private static Path folder;
@@ -74,8 +72,8 @@ class TlsSocketTest {
         try (Caller caller = new Caller(client, echo)) {
             caller.exchange(new Random(1), 3 * MEBIBYTE);
 
-            assertThat(NodeCertificate.mismatch(caller.socket, 7, 1)).isNull();
-            assertThat(NodeCertificate.mismatch(caller.socket, 7, 2)).contains("urn:balsa:7:2", "CN=node-1");
+            assertThat(NodeCertificate.mismatch(caller.socket(), 7, 1)).isNull();
+            assertThat(NodeCertificate.mismatch(caller.socket(), 7, 2)).contains("urn:balsa:7:2", "CN=node-1");
         }
         echo.awaitEnd();
     }
@@ -84,9 +82,9 @@ class TlsSocketTest {
     void shouldWriteNothingAfterTheEndOfTheStream() throws IOException {
         try (Caller caller = new Caller(client, serve(node))) {
             caller.exchange(new Random(7), 100);
-            caller.socket.shutdownOutput();
+            caller.socket().shutdownOutput();
 
-            assertThatThrownBy(() -> caller.socket.write(ByteBuffer.allocate(1)))
+            assertThatThrownBy(() -> caller.socket().write(ByteBuffer.allocate(1)))
                     .isInstanceOf(ClosedChannelException.class);
         }
     }
@@ -127,8 +125,8 @@ class TlsSocketTest {
             slow.configureBlocking(false);
             slow.connect(echo.address());
             final long startNs = System.nanoTime();
-            while (!echo.isHandshakeSeen) {
-                assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
+            while (!echo.isHandshakeSeen()) {
+                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
                 slow.finishConnect();
                 echo.step();
             }
@@ -137,7 +135,7 @@ class TlsSocketTest {
 
             isReadable.countDown();
             while (!slow.finishConnect()) {
-                assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
+                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
                 echo.step();
             }
         }
@@ -167,7 +165,7 @@ class TlsSocketTest {
         final SSLEngine engine = TlsSockets.newEngine(context(), false);
         engine.beginHandshake();
         try (Caller plain = new Caller(TlsConfig.OFF, serve(TlsConfig.OFF))) {
-            final TlsStream stream = new TlsStream(engine, plain.socket, ByteBuffer.allocate(0));
+            final TlsStream stream = new TlsStream(engine, plain.socket(), ByteBuffer.allocate(0));
             stream.shakeHands();
             assertThat(stream.hasMessage()).isFalse();
 
@@ -199,7 +197,7 @@ class TlsSocketTest {
     @Test
     void shouldConnectWithoutTlsWhenTheServerDoesNotUseIt() throws IOException {
         final Echo echo = serve(TlsConfig.OFF);
-        echo.rejectsTls = true;
+        echo.rejectTls();
         final SelectorProvider sockets = authority.client(TlsMode.OPTIONAL).over(SelectorProvider.provider());
 
         assertThatThrownBy(() -> new Caller(sockets, echo)).hasMessageContaining("TLS may be off on the other side");
@@ -294,7 +292,7 @@ class TlsSocketTest {
             handshake.start();
             final long startNs = System.nanoTime();
             while (log.linesWith("rejected a connection").isEmpty()) {
-                assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
+                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
                 echo.step();
             }
             handshake.join();
@@ -329,170 +327,67 @@ class TlsSocketTest {
         assertThat(contexts.get()).isNotSameAs(first);
     }
 
+    /** The key and trust managers of an application may fail, for example while they load new files. */
+    @Test
+    void shouldEndOnlyTheConnectionWhoseHandshakeThrowsAnUncheckedException() throws Exception {
+        final SSLContext failing = SSLContext.getInstance("TLSv1.3");
+        failing.init(null, new TrustManager[] {new FailingTrust()}, null);
+        final Echo echo = serve(node);
+
+        assertThatThrownBy(() -> new Caller(TlsConfig.ofContext(TlsMode.REQUIRED, failing), echo).close())
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(FailingTrust.REASON);
+    }
+
+    /** A client that polls without waiting never selects ready keys. It only removes its closed channels. */
+    @Test
+    void shouldReleaseClosedChannelsWithoutASelection() throws IOException {
+        final SelectorProvider sockets = client.over(SelectorProvider.provider());
+        try (Selector selector = sockets.openSelector()) {
+            final WeakReference<SelectionKey> closed = closedKeyOf(sockets, selector);
+
+            selector.selectNow();
+
+            final long startNs = System.nanoTime();
+            while (closed.get() != null) {
+                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
+                System.gc();
+            }
+        }
+    }
+
+    private static WeakReference<SelectionKey> closedKeyOf(final SelectorProvider sockets, final Selector selector)
+            throws IOException {
+        try (SocketChannel socket = sockets.openSocketChannel()) {
+            socket.configureBlocking(false);
+            final TlsKey key = (TlsKey) socket.register(selector, SelectionKey.OP_READ);
+            key.resume();
+            ((TlsSelector) selector).queue(key);
+            return new WeakReference<>(key);
+        }
+    }
+
     private Echo serve(final TlsConfig config) throws IOException {
         server = new Echo(config);
         return server;
     }
 
-    /** A server that sends back what it receives. */
-    private static final class Echo implements AutoCloseable {
-        private final Selector selector;
-        private final ServerSocketChannel listener;
-        private final ByteBuffer bytes = ByteBuffer.allocateDirect(100_000);
-        private boolean rejectsTls;
-        private int open;
-        /** Whether a connection was readable before its handshake was complete. */
-        private boolean isHandshakeSeen;
+    private static final class FailingTrust implements X509TrustManager {
+        private static final String REASON = "the trust store is being replaced";
 
-        Echo(final TlsConfig config) throws IOException {
-            this(config.over(SelectorProvider.provider()));
-        }
-
-        Echo(final SelectorProvider sockets) throws IOException {
-            selector = sockets.openSelector();
-            listener = sockets.openServerSocketChannel();
-            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            listener.configureBlocking(false);
-            listener.register(selector, SelectionKey.OP_ACCEPT, (Consumer<SelectionKey>) key -> accept());
-        }
-
-        InetSocketAddress address() throws IOException {
-            return (InetSocketAddress) listener.getLocalAddress();
-        }
-
-        @SuppressWarnings("unchecked")
-        void step() throws IOException {
-            selector.select(key -> ((Consumer<SelectionKey>) key.attachment()).accept(key), 1);
-        }
-
-        void awaitEnd() throws IOException {
-            final long startNs = System.nanoTime();
-            while (open > 0) {
-                assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
-                step();
-            }
-        }
-
-        private void accept() {
-            try {
-                while (true) {
-                    final SocketChannel socket = listener.accept();
-                    if (socket == null) {
-                        return;
-                    }
-                    open++;
-                    socket.configureBlocking(false);
-                    final ByteBuffer unsent =
-                            ByteBuffer.allocate(bytes.capacity()).limit(0);
-                    socket.register(selector, SelectionKey.OP_READ, (Consumer<SelectionKey>)
-                            key -> answer(socket, key, unsent));
-                }
-            } catch (final IOException e) {
-                throw new AssertionError(e);
-            }
-        }
-
-        /** Reads only when everything was sent, so that both directions fill up. */
-        private void answer(final SocketChannel socket, final SelectionKey key, final ByteBuffer unsent) {
-            try {
-                final boolean wasConnected = socket.isConnected();
-                if (!unsent.hasRemaining()) {
-                    unsent.clear();
-                    final int count = socket.read(unsent);
-                    isHandshakeSeen |= !wasConnected && !socket.isConnected();
-                    unsent.flip();
-                    if (count < 0 || (rejectsTls && count > 0 && unsent.get(0) == 22)) {
-                        open--;
-                        socket.close();
-                        return;
-                    }
-                }
-                socket.write(unsent);
-                key.interestOps(unsent.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-            } catch (final IOException e) {
-                open--;
-                closeQuietly(socket);
-            }
-        }
-
-        private static void closeQuietly(final SocketChannel socket) {
-            try {
-                socket.close();
-            } catch (final IOException e) {
-                throw new AssertionError(e);
-            }
+        @Override
+        public void checkClientTrusted(final X509Certificate[] chain, final String authType) {
+            throw new IllegalStateException(REASON);
         }
 
         @Override
-        public void close() throws IOException {
-            listener.close();
-            selector.close();
-        }
-    }
-
-    /** A client that runs the server while it waits. */
-    private static final class Caller implements AutoCloseable {
-        private final Echo echo;
-        private final Selector selector;
-        private final SocketChannel socket;
-        private final SelectionKey key;
-
-        Caller(final TlsConfig config, final Echo echo) throws IOException {
-            this(config.over(SelectorProvider.provider()), echo);
-        }
-
-        Caller(final SelectorProvider sockets, final Echo echo) throws IOException {
-            this.echo = echo;
-            selector = sockets.openSelector();
-            socket = sockets.openSocketChannel();
-            socket.configureBlocking(false);
-            key = socket.register(selector, SelectionKey.OP_CONNECT);
-            socket.connect(echo.address());
-            final long startNs = System.nanoTime();
-            try {
-                while (!socket.isConnected() && !socket.finishConnect()) {
-                    step(startNs);
-                }
-            } catch (final IOException e) {
-                close();
-                throw e;
-            }
-        }
-
-        /** Sends random bytes in two pieces per call, and checks that the same ones come back. */
-        void exchange(final Random random, final int length) throws IOException {
-            final byte[] sent = new byte[length];
-            random.nextBytes(sent);
-            final ByteBuffer out = ByteBuffer.wrap(sent);
-            final ByteBuffer in = ByteBuffer.allocate(length);
-            final long startNs = System.nanoTime();
-            while (in.hasRemaining()) {
-                final int size = Math.min(out.remaining(), 1 + random.nextInt(60_000));
-                final ByteBuffer first = out.slice(out.position(), size / 2);
-                final ByteBuffer second = out.slice(out.position() + size / 2, size - size / 2);
-                out.position(out.position() + (int) socket.write(new ByteBuffer[] {first, second}, 0, 2));
-                in.limit(Math.min(length, in.position() + 1 + random.nextInt(60_000)));
-                final int count = socket.read(in);
-                in.limit(length);
-                if (count < 0) {
-                    throw new IOException("closed by the server");
-                }
-                key.interestOps(SelectionKey.OP_READ | (out.hasRemaining() ? SelectionKey.OP_WRITE : 0));
-                step(startNs);
-            }
-            assertThat(in.array()).isEqualTo(sent);
-        }
-
-        private void step(final long startNs) throws IOException {
-            assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
-            echo.step();
-            selector.select(ready -> {}, 1);
+        public void checkServerTrusted(final X509Certificate[] chain, final String authType) {
+            throw new IllegalStateException(REASON);
         }
 
         @Override
-        public void close() throws IOException {
-            socket.close();
-            selector.close();
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
         }
     }
 }
