@@ -64,6 +64,11 @@ final class Replacement {
     }
 
     private void ask(final SteppedNode leading, final Membership now) {
+        if (now.isJoint() && !now.autoLeave()) {
+            // The leader rejects all other changes until an operator ends this joint membership.
+            final CompletableFuture<Membership> unused =
+                    cluster.requests().change(leading, MembershipChange.leaveJoint());
+        }
         if (addition == null && now.contains(machine.nodeId())) {
             addition = now.isVoter(machine.nodeId()) ? Operation.ADD_VOTER : Operation.ADD_LEARNER;
         }
