@@ -1,11 +1,13 @@
 package io.balsa.simulation;
 
 import io.balsa.disk.SimDisk;
+import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.LogInspector;
 import io.balsa.log.SegmentReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,24 +18,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class FlippedBytes {
     /** A flip has no file name, because a cut may rename the file. */
-    private record Flip(int position, byte value) {
-        boolean isIn(final byte[] content) {
-            return position < content.length && content[position] == value;
+    private record Flip(int position, byte original, byte value) {
+        /** Returns whether the file holds this flip, and the log is sound without it. */
+        boolean explains(final SimDisk disk, final Path dataDirectory, final Path file) {
+            final byte[] content = disk.contentOf(file);
+            if (position >= content.length || content[position] != value) {
+                return false;
+            }
+            final SimDisk copy = disk.afterPowerCut(Survival.ALL, new Random(0));
+            copy.damage(file, position, new byte[] {original});
+            return LogInspector.inspect(copy, dataDirectory).isSound();
         }
     }
 
     private final List<Flip> flips = new ArrayList<>();
 
     void flip(final SimDisk disk, final Path file, final int position, final int bit) {
-        final byte value = (byte) (disk.contentOf(file)[position] ^ (1 << bit));
+        final byte original = disk.contentOf(file)[position];
+        final byte value = (byte) (original ^ (1 << bit));
         disk.damage(file, position, new byte[] {value});
-        // A zero byte is no evidence of a flip: most bytes of an unused file are zero.
-        if (value != 0) {
-            flips.add(new Flip(position, value));
-        }
+        flips.add(new Flip(position, original, value));
     }
 
-    /** Returns the damage if the first damaged segment still holds an earlier flip, otherwise null. A repair must keep all entries. */
+    /** Returns the damage of the log if an earlier flip is its only cause, otherwise null. A repair must keep all entries. */
     @Nullable
     DamagedFile uncovered(final SimDisk disk, final Path dataDirectory) {
         final SegmentReport segment = flips.isEmpty()
@@ -42,8 +49,7 @@ final class FlippedBytes {
         if (segment == null || !disk.exists(segment.file())) {
             return null;
         }
-        final byte[] content = disk.contentOf(segment.file());
-        return flips.stream().anyMatch(flip -> flip.isIn(content))
+        return flips.stream().anyMatch(flip -> flip.explains(disk, dataDirectory, segment.file()))
                 ? new DamagedFile(segment.file(), 0, Long.MAX_VALUE)
                 : null;
     }

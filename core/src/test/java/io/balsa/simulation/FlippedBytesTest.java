@@ -58,7 +58,7 @@ class FlippedBytesTest {
     @Test
     void shouldNotExcuseOtherDamageInTheSameFile() {
         flipped.flip(disk, second, UNUSED_IN_HEADER_PAGE, 0);
-        disk.damage(second, UNUSED_IN_HEADER_PAGE, new byte[] {0, 1});
+        disk.damage(second, UNUSED_IN_HEADER_PAGE + 1, new byte[] {1});
 
         cutInFirstSegment();
 

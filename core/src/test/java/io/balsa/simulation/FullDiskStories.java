@@ -70,7 +70,7 @@ final class FullDiskStories {
             cluster.await("node 1 leads", full::isLeader);
             final long term = full.raft().term();
             cluster.pass(CALM_MS);
-            isCalm = full.raft().term() == term;
+            isCalm = full.raft().term() == term && full.isLeader();
         }
 
         SimViolation.require(
