@@ -210,8 +210,9 @@ public final class ClientGateway implements ClientPort {
 
     private static void requireFit(final String setting, final int value, final String ring, final int limit) {
         if (value > limit) {
-            throw new IllegalArgumentException("bad setting: " + setting + "=" + value + " does not fit the " + ring
-                    + " ring, whose limit is " + limit + "; enlarge the ring (the limit is just under 1/8 of its size)");
+            throw new IllegalArgumentException(
+                    "bad setting: " + setting + "=" + value + " does not fit the " + ring + " ring, whose limit is "
+                            + limit + "; enlarge the ring (the limit is just under 1/8 of its size)");
         }
     }
 }

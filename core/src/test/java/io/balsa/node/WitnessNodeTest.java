@@ -131,7 +131,10 @@ class WitnessNodeTest {
     void shouldKeepAnExplicitTransitionThatRemovesAFullVoter() {
         cluster.change(ADD);
 
-        cluster.change(MembershipChange.builder().remove(2).transition(Transition.EXPLICIT).build());
+        cluster.change(MembershipChange.builder()
+                .remove(2)
+                .transition(Transition.EXPLICIT)
+                .build());
 
         assertThat(cluster.node(1).status().membership().isJoint()).isTrue();
         cluster.change(MembershipChange.leaveJoint());
