@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 /** Stories about a node that has no log yet. After each one, the cluster must agree again. */
 final class EmptyNodeStories {
+    private static final String ALL_CONFIRM = "a recovery waits for all intact voters";
     /** After this many entries, node 1 has one snapshot, and has deleted its first segment. */
     private static final int ENTRIES = 3 * StoryNode.SNAPSHOT_ENTRIES / 2;
     /** {@link #ENTRIES} of this length fit into one message. */
@@ -329,6 +330,40 @@ final class EmptyNodeStories {
                 "node 2 answers a query",
                 StoryNode.TIMEOUT_MS,
                 () -> answer.isDone() && !answer.isCompletedExceptionally());
+    }
+
+    /**
+     * Node 2 starts with an empty disk, gets its own disk back, and is cut off. Then node 5 loses its disk. The leader must not confirm
+     * node 5 without node 2, because node 2 might win an election with a vote that node 5 has forgotten.
+     */
+    static void intactNodeIsCutOff(final StoryCluster cluster) {
+        final StoryNode returning = cluster.node(2);
+        final StoryNode emptied = cluster.node(5);
+        cluster.node(1).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        leadAll(cluster);
+        cluster.network().hold(4, 1, true);
+        final SimDisk intact = returning.disk();
+        returning.restartWith(new SimDisk());
+        cluster.await("node 2 knows of its loss", () -> !returning.raft().mayAnswer());
+        // Node 2 repeats its request. The first request waits for node 4, and the second waits for the first.
+        cluster.pass(2 * StoryNode.TIMEOUT_MS);
+        returning.restartWith(intact);
+        cluster.commit(1, 1, 2, 3, 5);
+        cluster.network().hold(1, 2, true);
+        cluster.network().hold(2, 1, true);
+
+        // With a long timeout, node 5 does not replace its request before node 4 answers.
+        emptied.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        emptied.restartWith(new SimDisk());
+        cluster.await("node 5 knows of its loss", () -> !emptied.raft().mayAnswer());
+        cluster.pass(MOMENT_MS);
+        cluster.network().hold(4, 1, false);
+        cluster.pass(StoryNode.TIMEOUT_MS);
+
+        SimViolation.require(!emptied.raft().mayAnswer(), ALL_CONFIRM, "node=5 is confirmed without node 2");
+        cluster.connectOnly(1, 2, 3, 4, 5);
+        cluster.await("node 5 may vote", () -> emptied.raft().mayVote());
+        cluster.commit(1, 1, 2, 3, 4, 5);
     }
 
     /** Lets node 1 lead all nodes, and commit some entries. Each node then reports to the others how many it has. */

@@ -68,7 +68,8 @@ final class StoryRun {
             new Story("status after an answer", OperatorStories::statusIsReadAfterAnAnswer),
             new Story("late report of a higher loss", EmptyNodeStories::higherLossIsReportedLate),
             new Story("slow confirmation", EmptyNodeStories::voterConfirmsSlowly),
-            new Story("intact disk returns", EmptyNodeStories::intactDiskReturns));
+            new Story("intact disk returns", EmptyNodeStories::intactDiskReturns),
+            new Story("intact node cut off", EmptyNodeStories::intactNodeIsCutOff));
 
     private final long seed;
     private long simulatedNs;
