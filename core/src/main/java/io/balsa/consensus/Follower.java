@@ -83,7 +83,7 @@ final class Follower {
         }
     }
 
-    /** Returns the tick at which {@code tick()} next repeats the requests to the leader. */
+    /** Returns the tick at which {@code tick()} next checks which requests to the leader it must repeat. */
     long dueAtTick() {
         return askedAtTick + state.config().electionTicks();
     }

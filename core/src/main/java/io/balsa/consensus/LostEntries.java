@@ -45,7 +45,7 @@ package io.balsa.consensus;
  */
 final class LostEntries {
     /** Longest wait for the answer to the request of step 1, in election timeouts. A power of two. */
-    private static final short LONGEST_WAIT = 32;
+    private static final int LONGEST_WAIT = 32;
 
     private final RaftState state;
     private final ReadIndexQueue reads;
@@ -61,8 +61,8 @@ final class LostEntries {
     private long requestId;
 
     private boolean isRequestOwed;
-    /** Number of election timeouts for which step 1 has waited on the current connection to the leader. */
-    private short waitedTimeouts;
+    /** Counts the election timeouts of step 1 on the current connection to the leader. The request is repeated at each power of two. */
+    private int waitedTimeouts;
     /** Index of the last lost entry, until the loss is reported to the caller; otherwise 0. */
     private long unreportedIndex;
     /** Highest commit index that another member has reported since this node started. */
@@ -142,7 +142,7 @@ final class LostEntries {
      */
     void onTimeout() {
         if (requestId != 0 && !isLeaderConfirmed && Integer.bitCount(++waitedTimeouts) == 1) {
-            waitedTimeouts = (short) Math.min(waitedTimeouts, LONGEST_WAIT);
+            waitedTimeouts = Math.min(waitedTimeouts, LONGEST_WAIT);
             askAgain();
         }
     }

@@ -48,6 +48,11 @@ final class Replication {
         boolean sent = false;
         for (int slot = 0; slot < tracker.memberCount(); slot++) {
             if (slot != ownSlot) {
+                if (tracker.progressAt(slot).hasLostEntries()) {
+                    // The heartbeat reports the loss. After an append, the member might lack nothing and notice
+                    // nothing.
+                    sent |= heartbeat(output, slot);
+                }
                 sent |= replicate(output, slot, commitToCarry) | heartbeat(output, slot);
             }
         }

@@ -457,6 +457,21 @@ class LostEntriesTest {
                 .allMatch(message -> message.contains("commit=6"));
     }
 
+    /** After the append, the follower would have all entries again. The heartbeat would then show it no loss. */
+    @Test
+    void shouldReportALossBeforeItSendsTheEntriesAgain() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3).commit(5);
+        leader.raft().onPeerUnreachable(2);
+        leader.settle();
+
+        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 0);
+
+        assertThat(leader.drain())
+                .containsExactly(
+                        "heartbeat to=2 term=1 commit=6 round=0",
+                        "append to=2 term=1 prev=2/1 entries=3..6@1 commit=6 round=0");
+    }
+
     /**
      * A former member with an emptied disk forms a group of two with its leader. A majority is then possible only with the node that asks.
      */

@@ -366,6 +366,29 @@ final class EmptyNodeStories {
         cluster.commit(1, 1, 2, 3, 4, 5);
     }
 
+    /**
+     * Node 3 loses its disk before it has reported its log to the others. Only the leader knows of the loss, and all lost entries fit into
+     * one message.
+     */
+    static void diskIsLostBeforeTheFirstReport(final StoryCluster cluster) {
+        final StoryNode emptied = cluster.node(3);
+        emptied.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        cluster.start(1, 2, 3, 4, 5);
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, cluster.random().between(1, 5), 2, 3, 4, 5);
+        cluster.pass(MOMENT_MS);
+        cluster.connectOnly(1, 3, 4, 5);
+
+        emptied.restartWith(new SimDisk());
+        cluster.await("node 3 gets entries", () -> emptied.raft().lastIndex() > 0);
+        cluster.pass(MOMENT_MS);
+
+        SimViolation.require(!emptied.raft().mayAnswer(), ALL_CONFIRM, "node=3 has not noticed its loss");
+        cluster.connectOnly(1, 2, 3, 4, 5);
+        cluster.await("node 3 may vote", () -> emptied.raft().mayVote());
+        cluster.commit(1, 1, 2, 3, 4, 5);
+    }
+
     /** Lets node 1 lead all nodes, and commit some entries. Each node then reports to the others how many it has. */
     private static void leadAll(final StoryCluster cluster) {
         cluster.start(1, 2, 3, 4, 5);

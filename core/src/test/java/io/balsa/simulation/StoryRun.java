@@ -69,7 +69,8 @@ final class StoryRun {
             new Story("late report of a higher loss", EmptyNodeStories::higherLossIsReportedLate),
             new Story("slow confirmation", EmptyNodeStories::voterConfirmsSlowly),
             new Story("intact disk returns", EmptyNodeStories::intactDiskReturns),
-            new Story("intact node cut off", EmptyNodeStories::intactNodeIsCutOff));
+            new Story("intact node cut off", EmptyNodeStories::intactNodeIsCutOff),
+            new Story("disk lost before the first report", EmptyNodeStories::diskIsLostBeforeTheFirstReport));
 
     private final long seed;
     private long simulatedNs;

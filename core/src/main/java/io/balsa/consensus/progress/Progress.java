@@ -89,6 +89,11 @@ public final class Progress {
         return acknowledgedIndex;
     }
 
+    /** Returns whether the member has lost entries that it had acknowledged, and does not have them again yet. */
+    public boolean hasLostEntries() {
+        return matchIndex < acknowledgedIndex;
+    }
+
     /** Returns the next index to send. */
     public long nextIndex() {
         return nextIndex;
