@@ -66,7 +66,7 @@ final class BoundedMemoryChecker {
         final SimSettings settings = cluster.settings();
         final long entries = node.raft().lastIndex() - node.raft().baseIndex();
         final long sessions = node.sessionCount();
-        require(nodeId, "entries in the log", entries, patience * settings.mostLogEntries());
+        require(nodeId, "entries in the log", entries, patience * settings.mostLogEntries(nodeId));
         require(nodeId, "mapped bytes", node.node().status().logUsage().mappedBytes(), settings.mostMappedBytes());
         checkFiles(
                 machine,

@@ -44,7 +44,7 @@ final class RejectedSnapshotChecker {
                     machine.nodeId(),
                     "entries in the log while another node rejects each snapshot",
                     entriesOf(machine.node()),
-                    cluster.settings().mostLogEntries());
+                    cluster.settings().mostLogEntries(machine.nodeId()));
         }
         emptied.disk().leaveRoom(Long.MAX_VALUE);
     }

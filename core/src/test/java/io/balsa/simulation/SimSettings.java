@@ -1,6 +1,7 @@
 package io.balsa.simulation;
 
 import io.balsa.client.ReadMode;
+import io.balsa.codec.EntryFrame;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
@@ -233,16 +234,18 @@ final class SimSettings {
      * written. While a member receives a snapshot, the log also waits for it, even if the member does not answer. A service may start any
      * number of timers, each of which adds an entry.
      */
-    long mostLogEntries() {
+    long mostLogEntries(final int nodeId) {
         if (service != null || areDisksSmall) {
             return Integer.MAX_VALUE;
         }
         final long kept = 2L * SNAPSHOTS_RETAINED * snapshotEntries;
         final double transferNs = isHeldUp ? SLOWEST_TRANSFER_NS : LONGEST_TRANSFER_NS + lostSources * ANSWER_NS;
         final int perCommand = isTimed ? TIMED_ENTRIES : 1;
-        return Math.max(kept, perCommand * load.commandsIn(transferNs))
-                + TAIL_ENTRIES
-                + perCommand * segmentBytes / LEAST_ENTRY_BYTES;
+        // A witness stores no payloads, so more entries fit into its segments.
+        final int perSegment = isWitness(nodeId)
+                ? segmentBytes / EntryFrame.alignedLength(0)
+                : perCommand * segmentBytes / LEAST_ENTRY_BYTES;
+        return Math.max(kept, perCommand * load.commandsIn(transferNs)) + TAIL_ENTRIES + perSegment;
     }
 
     /**
