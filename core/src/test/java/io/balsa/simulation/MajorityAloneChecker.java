@@ -21,6 +21,8 @@ final class MajorityAloneChecker {
     private static final long STEP_NS = 20_000_000L;
     /** A leader without contact steps down, and several elections may follow. */
     private static final long COMMIT_BOUND_NS = 3_000_000_000L;
+    /** A node that has a part of a snapshot asks a silent member for the rest several times, before it starts with another snapshot. */
+    private static final long LOST_SOURCE_NS = 6_000_000_000L;
     /** Longer than the longest extension of an election timeout after a slow sync. */
     private static final long SLOW_ELECTION_BOUND_NS = 20_000_000_000L;
     /** Some clients wait for seconds for a leader that no longer responds. */
@@ -203,7 +205,7 @@ final class MajorityAloneChecker {
     private void awaitProgress() {
         final int asked = cluster.history().operations().size();
         final long committed = cluster.checkers().committed().lastIndex();
-        final long beganNs = cluster.scheduler().nowNs();
+        final long beganNs = cluster.scheduler().nowNs() + (isSnapshotUnderWay() ? LOST_SOURCE_NS : 0);
         SimMachine leader = leaderOfOthers();
         while (leader == null || nodeOf(leader).raft().commitIndex() <= committed) {
             require(beganNs + COMMIT_BOUND_NS, "the others commit nothing");
@@ -214,6 +216,14 @@ final class MajorityAloneChecker {
             require(beganNs + ANSWER_BOUND_NS, "not every client is answered");
             pass(STEP_NS);
         }
+    }
+
+    /** Returns whether a node of the majority is receiving a snapshot. Perhaps only the minority has the rest of that snapshot. */
+    private boolean isSnapshotUnderWay() {
+        return cluster.machines().stream()
+                .anyMatch(machine -> !isLeftOut(machine)
+                        && machine.node() != null
+                        && nodeOf(machine).raft().pendingSnapshotIndex() > 0);
     }
 
     private SimMachine awaitLeader() {

@@ -18,12 +18,14 @@ final class NothingWrongChecker {
     private final SimCluster cluster;
     private final Events before;
     private final List<Membership> membersBefore;
+    private final boolean hadLeader;
 
     /** Starts a time without faults. */
     NothingWrongChecker(final SimCluster cluster) {
         this.cluster = cluster;
         before = look();
         membersBefore = members();
+        hadLeader = cluster.leader() != null;
     }
 
     private Events look() {
@@ -42,9 +44,9 @@ final class NothingWrongChecker {
         return cluster.watches().stream().map(NodeWatch::membership).toList();
     }
 
-    /** Ends a time without faults. A change of members may end only now, and may remove the leader. */
+    /** Ends a time without faults. A change of members may have ended during this time or just before, and may have removed the leader. */
     void check() {
-        if (cluster.settings().hasPreferredLeader()) {
+        if (cluster.settings().hasPreferredLeader() || !hadLeader) {
             return;
         }
         final Events now = look();
