@@ -65,7 +65,9 @@ final class KvLeases {
         this.timers = timers;
     }
 
-    void grant(final KvRequest request, final CommittedCommand command, final ResponseWriter response) {
+    /** @param owner identifies the user who creates the lease, 0 for none */
+    void grant(
+            final KvRequest request, final CommittedCommand command, final long owner, final ResponseWriter response) {
         final long ttlMs = number(request, 0);
         if (ttlMs < 1 || ttlMs > KvLeaseLayout.MAX_TTL_MS) {
             reads.answer(response, KvStatus.MALFORMED);
@@ -81,7 +83,7 @@ final class KvLeases {
             reads.answer(response, KvStatus.LEASE_EXISTS);
             return;
         }
-        leases.put(id, ttlMs, lostMs());
+        leases.put(id, ttlMs, lostMs(), owner);
         timers().schedule(id, endMs(ttlMs));
         keepPulse(command);
         begin(response, false, 0);
@@ -116,7 +118,7 @@ final class KvLeases {
                 timers().schedule(id, endMs(ttlMs));
                 keepPulse(command);
                 if (leases.lostMs(id) != lostMs) {
-                    leases.put(id, ttlMs, lostMs);
+                    leases.put(id, ttlMs, lostMs, leases.owner(id));
                 }
             }
             put(response, i, ttlMs);
@@ -165,7 +167,7 @@ final class KvLeases {
         final long ttlMs = leases.ttlMs(id);
         final long missingMs = ttlMs > 0 ? missingMs(id) : 0;
         if (missingMs > 0) {
-            leases.put(id, ttlMs, lostMs());
+            leases.put(id, ttlMs, lostMs(), leases.owner(id));
             timers().schedule(id, expiryMs + missingMs);
         } else {
             end(id);

@@ -53,7 +53,7 @@ final class KvOperations {
                 transactions.apply(request.buffer(), request.valueOffset(), command.index(), response);
             case KvRequestLayout.COMPACT -> revisions.compact(response);
             case KvRequestLayout.LIMIT_HISTORY -> revisions.limitHistory(response);
-            case KvRequestLayout.LEASE_GRANT -> leases.grant(request, command, response);
+            case KvRequestLayout.LEASE_GRANT -> leases.grant(request, command, 0, response);
             case KvRequestLayout.LEASE_REVOKE -> leases.revoke(request, response);
             case KvRequestLayout.LEASE_RENEW -> leases.renew(request, command, response);
             case KvRequestLayout.LOGIN -> access.login(command.timeMs(), response);

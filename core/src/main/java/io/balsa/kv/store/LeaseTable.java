@@ -15,7 +15,7 @@ public final class LeaseTable {
 
     /**
      * Maps the id of each lease to its time to live, which is stored as the version of the entry. The value of the entry is the
-     * {@code lostMs} argument of {@link #put}. The value is empty if the lease has ended.
+     * {@code lostMs} argument of {@link #put}, followed by the owner unless that is 0. The value is empty if the lease has ended.
      */
     private final BPlusTree leases;
     /** Contains an entry for each key with a lease: the id of the lease, and the key. */
@@ -24,7 +24,7 @@ public final class LeaseTable {
     private final TreeCursor leaseCursor;
     private final TreeCursor keyCursor;
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[BPlusTree.MAX_KEY_LENGTH]);
-    private final UnsafeBuffer lost = new UnsafeBuffer(new byte[Long.BYTES]);
+    private final UnsafeBuffer value = new UnsafeBuffer(new byte[2 * Long.BYTES]);
 
     LeaseTable(final StorePages memory) {
         leases = new BPlusTree(memory);
@@ -52,8 +52,17 @@ public final class LeaseTable {
     /** Returns the {@code lostMs} that was passed to {@link #put} for this lease. The lease must not have ended. */
     public long lostMs(final long id) {
         exists(id);
-        leases.copyValue(0, lost, 0, Long.BYTES);
-        return lost.getLong(0, ByteOrder.LITTLE_ENDIAN);
+        return valueAt(0);
+    }
+
+    /** Returns the owner of a lease. Returns 0 if the lease has no owner, does not exist or has ended. */
+    public long owner(final long id) {
+        return exists(id) && leases.valueLength() > Long.BYTES ? valueAt(Long.BYTES) : 0;
+    }
+
+    private long valueAt(final int offset) {
+        leases.copyValue(offset, value, 0, Long.BYTES);
+        return value.getLong(0, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
@@ -61,11 +70,13 @@ public final class LeaseTable {
      *
      * @param ttlMs time to live in milliseconds, at least 1
      * @param lostMs total time for which leases were paused so far; this class only stores the value
+     * @param owner identifies the user who created the lease, 0 for none
      */
-    public void put(final long id, final long ttlMs, final long lostMs) {
+    public void put(final long id, final long ttlMs, final long lostMs, final long owner) {
         putId(id);
-        lost.putLong(0, lostMs, ByteOrder.LITTLE_ENDIAN);
-        leases.put(name, 0, Long.BYTES, lost, 0, Long.BYTES, ttlMs);
+        value.putLong(0, lostMs, ByteOrder.LITTLE_ENDIAN);
+        value.putLong(Long.BYTES, owner, ByteOrder.LITTLE_ENDIAN);
+        leases.put(name, 0, Long.BYTES, value, 0, owner == 0 ? Long.BYTES : 2 * Long.BYTES, ttlMs);
     }
 
     /** Ends a lease that still has keys. No key can be attached to it any more. */
