@@ -7,9 +7,6 @@
   <property name="charset" value="UTF-8"/>
   <property name="fileExtensions" value="java"/>
 
-  <module name="FileLength">
-    <property name="max" value="500"/>
-  </module>
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile">
     <property name="lineSeparator" value="lf"/>
@@ -64,6 +61,17 @@
   <module name="JavadocPackage"/>
 
   <module name="TreeWalker">
+    <!--
+      Counts the lines of code in a file: no comments, imports or empty lines. If a split would tear one idea apart, name the file in a
+      SuppressionSingleFilter with this id, and give the reason there.
+    -->
+    <module name="RegexpSinglelineJava">
+      <property name="id" value="file-length"/>
+      <property name="format" value="^(?!import |package )\s*\S"/>
+      <property name="ignoreComments" value="true"/>
+      <property name="maximum" value="600"/>
+      <property name="message" value="More than 600 lines of code: split the file, or name it as an exception in .mvn/checkstyle.xml."/>
+    </module>
     <module name="MethodLength">
       <property name="max" value="70"/>
     </module>
