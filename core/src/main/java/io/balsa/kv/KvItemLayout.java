@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
  *   transaction
  *   0               2               4               6               8
  *   +---------------+---------------+---------------+---------------+----------------+----------+----------+
- *   | conditions    | operations    | otherwise     | zero          | conditions ... | then ... | else ... |
+ *   | conditions    | operations    | otherwise     | flags         | conditions ... | then ... | else ... |
  *   +---------------+---------------+---------------+---------------+----------------+----------+----------+
  *
  *   condition or operation
@@ -57,6 +57,10 @@ final class KvItemLayout {
     static final int COUNT_ONLY = 16;
     /** The result also contains compacted changes, if the node still has them. */
     static final int WITH_COMPACTED = 32;
+    /** The client can continue in slices, so the node may defer a long read. Also a flag of the outermost transaction, for all its reads. */
+    static final int MAY_DEFER = 64;
+    /** The query is a slice of a deferred read, see {@link KvSlices}. The key of the request, if any, is the first key to visit. */
+    static final int SLICE = 128;
 
     /** Bit in the field {@code order} of a read that selects descending order. The other bits are a {@link KvSort}. */
     static final int DESCENDING = 0x80;
@@ -80,7 +84,15 @@ final class KvItemLayout {
         buffer.putShort(offset, (short) conditions, ORDER);
         buffer.putShort(offset + 2, (short) operations, ORDER);
         buffer.putShort(offset + 4, (short) otherwise, ORDER);
-        buffer.putShort(offset + 6, (short) 0, ORDER);
+        blockFlags(buffer, offset, 0);
+    }
+
+    static void blockFlags(final MutableDirectBuffer buffer, final int offset, final int flags) {
+        buffer.putShort(offset + 6, (short) flags, ORDER);
+    }
+
+    static int blockFlags(final DirectBuffer buffer, final int offset) {
+        return unsigned(buffer, offset + 6);
     }
 
     /** Returns the number of conditions. */

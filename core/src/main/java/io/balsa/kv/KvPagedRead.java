@@ -3,7 +3,7 @@ package io.balsa.kv;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,31 +14,50 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only creates the queries. The caller sends them, synchronously or asynchronously. It passes each response to
  * {@link #onResponse}, until {@link #nextQuery} returns null.
  *
+ * <p>The node defers a read that needs too much work for one step. The read then continues in slices, see {@link KvSlices}. Slices follow
+ * the order of the keys, so this class does any other sorting itself.
+ *
  * <p>Threading: one thread at a time.
  */
 public final class KvPagedRead {
     /** Maximum number of attempts to read all parts. An attempt fails if a later part cannot be read at the revision of the first part. */
     private static final int MOST_ATTEMPTS = 10;
 
+    /** Heap that a record needs besides its key and value: the object, two array headers, and an entry in a collection. */
+    private static final int RECORD_BYTES = 144;
+
+    private static final byte[] NONE = new byte[0];
+
     private final KvRead read;
     /** The read sees only the first {@code changeCount} changes of the transaction that created {@code revision}; 0 means all changes. */
     private final long changeCount;
 
-    private final List<KvRecord> records = new ArrayList<>();
+    /** The next records of the result, in their final order. */
+    private List<KvRecord> records = new ArrayList<>();
+    /** The best records of the slices so far. A later slice can still contain better ones. */
+    private final TreeSet<KvRecord> candidates;
+    /** The record whose value is not complete yet. */
+    private @Nullable KvRecord partial;
+
+    private long heldBytes;
+    /** Number of records that have their place in the result, including those that the caller has taken. */
+    private long doneCount;
+
+    private byte[] lastKey;
     /** The revision at which all parts are read. For a read of the newest revision, it is 0 until the first response. */
     private long revision;
+    /** The revision in the first response, 0 before that response. */
+    private long newestRevision;
 
-    private @Nullable KvRecords first;
+    private long count = KvResultLayout.DEFERRED;
     private boolean hasMore;
     private boolean isCut = true;
-    /** Whether the value of the last record is not complete yet. */
-    private boolean isValueCut;
+    private boolean mayDefer = true;
+    private @Nullable KvSlices slices;
 
     /** Starts a read at its first record. */
     public KvPagedRead(final KvRead read) {
-        this.read = read;
-        revision = read.revision();
-        changeCount = 0;
+        this(read, read.revision(), 0);
     }
 
     /**
@@ -57,22 +76,34 @@ public final class KvPagedRead {
      * transaction.
      */
     KvPagedRead(final KvRead read, final KvRecords first, final long revision, final long changeCount) {
+        this(read, revision, changeCount);
+        addPage(first);
+    }
+
+    private KvPagedRead(final KvRead read, final long revision, final long changeCount) {
         this.read = read;
-        this.changeCount = changeCount;
         this.revision = revision;
-        add(first);
+        this.changeCount = changeCount;
+        candidates = new TreeSet<>(read.comparator());
+        lastKey = read.after();
     }
 
     /** Returns the next query to the store, or null if the result is complete. */
     public byte @Nullable [] nextQuery() {
-        if (isValueCut) {
-            final KvRecord last = records.get(records.size() - 1);
-            return KvRead.of(KvRange.key(last.key()))
+        if (partial != null) {
+            return KvRead.of(KvRange.key(partial.key()))
                     .revision(revision)
-                    .valueFrom(valueEnd(last))
+                    .valueFrom(valueEnd(partial))
+                    .with(slices == null ? 0 : KvItemLayout.SLICE)
                     .toQuery(changeCount);
         }
-        return isCut ? read.continued(revision, records).toQuery(changeCount) : null;
+        if (!isCut) {
+            return null;
+        }
+        final KvRead rest = read.continued(revision, doneCount, lastKey);
+        return slices == null
+                ? rest.with(mayDefer ? KvItemLayout.MAY_DEFER : 0).toQuery(changeCount)
+                : slices.nextQuery(rest, changeCount);
     }
 
     /**
@@ -81,22 +112,52 @@ public final class KvPagedRead {
      * @throws KvException if the store rejected the query
      */
     public void onResponse(final byte[] response) {
-        final KvRecords part = KvRecords.decode(response);
-        if (isValueCut) {
-            addToValue(part.records());
-        } else if (part.isCut() && part.records().isEmpty()) {
-            throw new KvException(
-                    KvStatus.TOO_MANY_OPERATIONS,
-                    "a key does not fit into a response; raise max.response.bytes on all nodes");
+        if (partial != null) {
+            addToValue(partial, KvRecords.decode(response).records());
+        } else if (slices == null) {
+            final KvRecords page = KvRecords.decode(response);
+            if (page.isCut() && page.records().isEmpty() && page.count() != KvResultLayout.DEFERRED) {
+                throw new KvException(
+                        KvStatus.TOO_MANY_OPERATIONS,
+                        "a key does not fit into a response; raise max.response.bytes on all nodes");
+            }
+            addPage(page);
+        } else if (KvSlices.isUnsupported(response)) {
+            slices = null;
+            mayDefer = false;
+            candidates.forEach(this::release);
+            candidates.clear();
         } else {
-            add(part);
+            addSlice(slices, response);
+        }
+        while (!isCut && partial == null && !candidates.isEmpty()) {
+            final KvRecord next = release(candidates.pollFirst());
+            append(read.hasValues() ? next : next.with(NONE));
         }
     }
 
-    /** Returns the complete result. */
+    /**
+     * Removes and returns the next records of the result, with their whole values. The list can be empty although more records follow. If
+     * this class has to sort the records, they all arrive after the last response.
+     */
+    public List<KvRecord> takeRecords() {
+        final List<KvRecord> taken = records;
+        records = new ArrayList<>();
+        taken.forEach(this::release);
+        return taken;
+    }
+
+    /** Returns an estimate of the heap that the records in this object use, in bytes. An incomplete value counts with its full length. */
+    public long heldBytes() {
+        return heldBytes + (partial == null ? 0 : partial.valueLength());
+    }
+
+    /** Returns the complete result, without the records that {@link #takeRecords} has returned. */
     public KvRecords result() {
-        final KvRecords start = Objects.requireNonNull(first, "no response yet");
-        return new KvRecords(start.revision(), start.count(), hasMore, false, records);
+        if (newestRevision == 0) {
+            throw new IllegalStateException("the read has no response yet; send the queries of nextQuery first");
+        }
+        return new KvRecords(newestRevision, count, hasMore, false, records);
     }
 
     /**
@@ -128,39 +189,97 @@ public final class KvPagedRead {
         return result();
     }
 
-    private void add(final KvRecords part) {
-        if (first == null) {
-            first = part;
-            revision = revision == 0 ? part.revision() : revision;
+    private void addPage(final KvRecords page) {
+        if (newestRevision == 0) {
+            newestRevision = page.revision();
+            revision = revision <= 0 ? page.revision() : revision;
         }
-        records.addAll(part.records());
-        hasMore = part.hasMore();
-        isCut = part.isCut();
-        // Only the last record of a response can have an incomplete value.
-        isValueCut = read.hasValues() && !part.records().isEmpty() && lacksBytes(records.get(records.size() - 1));
+        if (count == KvResultLayout.DEFERRED) {
+            count = read.after().length == 0 ? page.count() : Math.max(0, page.count());
+        }
+        if (page.count() == KvResultLayout.DEFERRED) {
+            slices = new KvSlices(count == KvResultLayout.DEFERRED);
+        }
+        hasMore = page.hasMore();
+        isCut = page.isCut();
+        addAll(page.records(), read.hasValues());
+    }
+
+    private void addSlice(final KvSlices pass, final byte[] response) {
+        final KvRecords slice = KvRecords.decode(response);
+        if (!pass.isCounting()) {
+            isCut = pass.advance(response);
+            hasMore |= slice.hasMore();
+            addAll(slice.records(), read.hasValues() || read.sort() == KvSort.VALUE);
+        } else if (!pass.advance(response)) {
+            count = pass.count();
+            isCut = count > 0 && !read.isCountOnly();
+        }
+    }
+
+    private void addAll(final List<KvRecord> found, final boolean withValues) {
+        for (int i = 0; i < found.size(); i++) {
+            // Only the last record of a response can have an incomplete value.
+            if (withValues && i == found.size() - 1 && lacksBytes(found.get(i))) {
+                partial = found.get(i);
+            } else {
+                add(found.get(i));
+            }
+        }
+    }
+
+    private void add(final KvRecord found) {
+        if (slices == null || read.sort() == KvSort.KEY) {
+            append(found);
+            return;
+        }
+        candidates.add(hold(found));
+        if (doneCount + candidates.size() > read.mostRecords()) {
+            release(candidates.pollLast());
+            hasMore = true;
+        }
+    }
+
+    private void append(final KvRecord found) {
+        if (doneCount == read.mostRecords()) {
+            hasMore = true;
+            isCut = false;
+            return;
+        }
+        records.add(hold(found));
+        doneCount++;
+        lastKey = found.key();
+    }
+
+    private KvRecord hold(final KvRecord found) {
+        heldBytes += RECORD_BYTES + found.key().length + found.value().length;
+        return found;
+    }
+
+    private KvRecord release(final KvRecord found) {
+        heldBytes -= RECORD_BYTES + found.key().length + found.value().length;
+        return found;
     }
 
     /**
      * Adds the next bytes to the value of the last record. The value stays truncated if one transaction has set it and then replaced or
      * deleted it. A read at that revision does not find such a value.
      */
-    private void addToValue(final List<KvRecord> same) {
-        final int last = records.size() - 1;
-        final KvRecord found = records.get(last);
+    private void addToValue(final KvRecord found, final List<KvRecord> same) {
+        partial = null;
         if (same.isEmpty()
                 || same.get(0).changeCount() != found.changeCount()
                 || same.get(0).createRevision() != found.createRevision()
                 || same.get(0).valueLength() != found.valueLength()
                 || same.get(0).value().length == 0) {
-            isValueCut = false;
+            add(found);
             return;
         }
         final byte[] part = same.get(0).value();
         final int done = found.value().length;
         final byte[] value = Arrays.copyOf(found.value(), done + part.length);
         System.arraycopy(part, 0, value, done, part.length);
-        records.set(last, found.with(value));
-        isValueCut = lacksBytes(records.get(last));
+        addAll(List.of(found.with(value)), true);
     }
 
     private boolean lacksBytes(final KvRecord found) {

@@ -3,6 +3,7 @@ package io.balsa.kv;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Completes the result of a transaction whose records did not fit into one response.
@@ -48,6 +49,16 @@ public final class KvPagedTxn {
             reads.add(continued(step, before, all));
             before += step.changeCount();
         }
+    }
+
+    /**
+     * Allows the node to defer the long reads of a transaction. The caller must then complete the result with this class.
+     *
+     * @param request the result of {@link KvTxn#toCommand} or {@link KvTxn#toQuery}, which this method changes and returns
+     */
+    public static byte[] deferring(final byte[] request) {
+        KvItemLayout.blockFlags(new UnsafeBuffer(request), KvRequestLayout.HEADER_LENGTH, KvItemLayout.MAY_DEFER);
+        return request;
     }
 
     /**

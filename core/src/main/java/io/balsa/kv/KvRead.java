@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
-import java.util.List;
+import java.util.Arrays;
+import java.util.Comparator;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -117,11 +118,61 @@ public final class KvRead implements KvOperation {
      *     means all changes
      */
     byte[] toQuery(final long changeCount) {
-        final byte[] bytes = new byte[KvRequestLayout.HEADER_LENGTH + length()];
+        return toQuery(changeCount, new byte[0]);
+    }
+
+    /** @param position first key of a slice; empty for all other queries */
+    byte[] toQuery(final long changeCount, final byte[] position) {
+        final int item = KvRequestLayout.HEADER_LENGTH + position.length;
+        final byte[] bytes = new byte[item + length()];
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.READ, 0, length(), changeCount);
-        encode(buffer, KvRequestLayout.HEADER_LENGTH);
+        KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.READ, position.length, length(), changeCount);
+        buffer.putBytes(KvRequestLayout.HEADER_LENGTH, position);
+        encode(buffer, item);
         return bytes;
+    }
+
+    /** Sets a flag of {@link KvItemLayout}. */
+    KvRead with(final int flag) {
+        flags |= flag;
+        return this;
+    }
+
+    /** Requests the values if the client needs them for sorting. */
+    KvRead withSortValues() {
+        if (sort() == KvSort.VALUE) {
+            flags &= ~KvItemLayout.KEYS_ONLY;
+        }
+        return this;
+    }
+
+    KvSort sort() {
+        return KvSort.values()[order & ~KvItemLayout.DESCENDING];
+    }
+
+    Comparator<KvRecord> comparator() {
+        final Comparator<KvRecord> byKey = Comparator.comparing(KvRecord::key, Arrays::compareUnsigned);
+        final Comparator<KvRecord> byProperty =
+                switch (sort()) {
+                    case KEY -> byKey;
+                    case CHANGE_COUNT -> Comparator.comparingLong(KvRecord::changeCount);
+                    case CREATE_REVISION -> Comparator.comparingLong(KvRecord::createRevision);
+                    case MOD_REVISION -> Comparator.comparingLong(KvRecord::modRevision);
+                    case VALUE -> Comparator.comparing(KvRecord::value, Arrays::compareUnsigned);
+                };
+        return ((order & KvItemLayout.DESCENDING) != 0 ? byProperty.reversed() : byProperty).thenComparing(byKey);
+    }
+
+    long mostRecords() {
+        return options[LIMIT] > 0 ? options[LIMIT] : Long.MAX_VALUE;
+    }
+
+    byte[] after() {
+        return after;
+    }
+
+    boolean isCountOnly() {
+        return (flags & KvItemLayout.COUNT_ONLY) != 0;
     }
 
     long revision() {
@@ -137,21 +188,16 @@ public final class KvRead implements KvOperation {
     }
 
     /** Returns a read of the remaining records, at the revision of the first part. */
-    KvRead continued(final long firstRevision, final List<KvRecord> records) {
+    KvRead continued(final long firstRevision, final long doneCount, final byte[] lastKey) {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);
         if (options[LIMIT] > 0) {
-            // The limit cannot drop to 0 ("no limit") here, because a result that has reached its limit is not
-            // continued.
-            rest.options[LIMIT] -= records.size();
+            // A slice can end exactly at the limit. One further record then shows that there are more.
+            rest.options[LIMIT] = Math.max(1, options[LIMIT] - doneCount);
         }
         rest.flags = flags;
         rest.order = order;
-        return rest.revision(firstRevision)
-                .after(
-                        records.isEmpty()
-                                ? after
-                                : records.get(records.size() - 1).key());
+        return rest.revision(firstRevision).after(lastKey);
     }
 
     @Override

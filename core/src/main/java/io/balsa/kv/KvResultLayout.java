@@ -53,6 +53,11 @@ final class KvResultLayout {
     static final int IS_CUT = 2;
     /** All conditions of the nested transaction were fulfilled. */
     static final int IS_THEN = 4;
+    /** The result is a slice. If the read must continue, the first key of the next slice follows the result. */
+    static final int IS_SLICE = 8;
+
+    /** The {@code count} of a read that needs too much work for one step. The result is cut before its first record. */
+    static final long DEFERRED = -1;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
