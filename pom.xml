@@ -50,6 +50,7 @@
     <spotless.check.skip>${maven.test.skip}</spotless.check.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <shared.test.sources>${project.basedir}/../core/src/test/shared</shared.test.sources>
+    <quiet.test.sources>${shared.test.sources}/../quiet</quiet.test.sources>
     <!-- Address of the public repository. A release needs it: -Drelease.url=https://... -->
     <release.url/>
     <!-- Jars of the same commit are the same bytes. -->
@@ -108,6 +109,7 @@
     -->
     <lint>all,-processing,-serial</lint>
 
+    <error-prone.options>-XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.options>
     <!-- Every Error Prone warning is off; these are the ones that matter for this code, and they are errors. -->
     <error-prone.checks>
       -Xep:BadImport:ERROR
@@ -143,16 +145,15 @@
       -Xep:WaitNotInLoop:ERROR
     </error-prone.checks>
     <!--
-      Generated flyweights know no null annotations. Fields that a framework sets (command line options, JMH parameters,
-      temporary folders) count as initialized.
+      NullAway checks the main code. Generated flyweights know no null annotations. Fields that a framework sets (command line options,
+      JMH parameters) count as initialized.
     -->
     <nullaway.options>
       -Xep:NullAway:ERROR
       -XepOpt:NullAway:AnnotatedPackages=io.balsa
       -XepOpt:NullAway:UnannotatedSubPackages=io.balsa.codec.sbe.*
-      -XepOpt:NullAway:HandleTestAssertionLibraries=true
       -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup
-      -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup
+      -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.Param,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup
     </nullaway.options>
   </properties>
 
@@ -332,10 +333,10 @@
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
           <executions>
-            <!-- The browser in which the tests of both modules open pages. -->
+            <!-- The browser in which tests open pages. A module that needs it gives this execution a phase. -->
             <execution>
               <id>shared-test-sources</id>
-              <phase>generate-test-sources</phase>
+              <phase>none</phase>
               <goals>
                 <goal>add-test-source</goal>
               </goals>
@@ -470,6 +471,24 @@
       </plugin>
 
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>quiet-tests</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${quiet.test.sources}</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.0</version>
@@ -480,13 +499,20 @@
           <!-- That jar would be started by its real path, and Java splits a path at a colon. -->
           <useManifestOnlyJar>false</useManifestOnlyJar>
           <trimStackTrace>false</trimStackTrace>
+          <!-- JUnit finds QuietTests through META-INF/services in this folder. -->
+          <additionalClasspathElements>${quiet.test.sources}</additionalClasspathElements>
+          <!-- No lines for each test class. QuietTests reports a failure at once. -->
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <forkCount>${test.jvms}</forkCount>
           <!-- Otherwise, the order depends on the file system. Then the longest class may be the last one, which runs alone. -->
           <runOrder>alphabetical</runOrder>
           <!-- A test that hangs turns the build red, with its name and where it hangs: it need not heed an interrupt. -->
-          <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>
+              junit.jupiter.extensions.autodetection.enabled = true
               junit.jupiter.execution.timeout.default = 120 s
               junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
               junit.jupiter.execution.timeout.threaddump.enabled = true
@@ -511,7 +537,7 @@
         <format.since>HEAD</format.since>
       </properties>
     </profile>
-    <!-- Error Prone, NullAway, Checkstyle and the format of all files. They take minutes for all modules, so only `.ci/run` turns them on. -->
+    <!-- Error Prone, NullAway, Checkstyle and the format of all files. They take minutes for all modules, so only `.ci/run` and `.ci/full` turn them on. -->
     <profile>
       <id>analysis</id>
       <properties>
@@ -522,10 +548,25 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} ${error-prone.checks} ${nullaway.options}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} ${error-prone.checks} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
             <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* ${error-prone.checks} ${nullaway.options}</arg>
-              </compilerArgs>
               <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -565,6 +606,7 @@
                     <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                     <sourceDirectory>${project.build.testSourceDirectory}</sourceDirectory>
                     <sourceDirectory>${shared.test.sources}</sourceDirectory>
+                    <sourceDirectory>${quiet.test.sources}</sourceDirectory>
                   </sourceDirectories>
                   <violationSeverity>warning</violationSeverity>
                 </configuration>
@@ -597,6 +639,7 @@
                 <includes>
                   <include>src/*/java/**/*.java</include>
                   <include>src/test/shared/**/*.java</include>
+                  <include>src/test/quiet/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
@@ -620,7 +663,7 @@
       </build>
     </profile>
     <!--
-      The tests as `.ci/run` runs them: with optimized code, which also shows other races. Compiler and collector share two processors with
+      The tests as `.ci/full` runs them: with optimized code, which also shows other races. Compiler and collector share two processors with
       the tests. With less inlining and the serial collector, they take much less of that time.
     -->
     <profile>

@@ -105,6 +105,12 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-sources</id>
+            <phase>generate-test-sources</phase>
+          </execution>
+        </executions>
       </plugin>
 
       <!-- A test that counts what a benchmark allocates measures no time, so that other benchmarks may run beside it. -->

@@ -155,6 +155,10 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>shared-test-sources</id>
+            <phase>generate-test-sources</phase>
+          </execution>
+          <execution>
             <id>sbe-sources</id>
             <phase>generate-sources</phase>
             <goals>

@@ -94,10 +94,6 @@
               </sources>
             </configuration>
           </execution>
-          <execution>
-            <id>shared-test-sources</id>
-            <phase>none</phase>
-          </execution>
         </executions>
       </plugin>
       <plugin>
