@@ -88,6 +88,16 @@ public final class KvClient implements AutoCloseable {
         return new KvClient(commands, readers, newMode, connection);
     }
 
+    /**
+     * Checks that the cluster runs the key-value store. Another service could take the store's commands for its own, and apply them. The
+     * check only reads, and needs no login.
+     *
+     * @throws KvException with {@link KvStatus#UNSUPPORTED} if the cluster runs another service
+     */
+    public void checkService() {
+        KvProbe.check(queries);
+    }
+
     /** Sets the value of a key, whether the key exists or not. */
     public KvWrite put(final byte[] key, final byte[] value) {
         return write(request(KvRequestLayout.PUT, 0, key, value));

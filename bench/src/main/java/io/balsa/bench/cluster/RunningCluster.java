@@ -1,6 +1,9 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.kv.KvClient;
+import io.balsa.kv.KvException;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
 import java.time.Duration;
@@ -27,7 +30,7 @@ public final class RunningCluster implements BenchCluster {
     }
 
     /**
-     * Queries all nodes.
+     * Queries all nodes, and checks that they run the key-value store. The load would damage the state of another service.
      *
      * @throws ClusterException if the cluster cannot be measured; the message says why and what to do
      */
@@ -35,6 +38,11 @@ public final class RunningCluster implements BenchCluster {
     public void start() {
         try (ClusterWatch watch = watch()) {
             clusterId = watch.awaitLeader(LEADER_TIMEOUT).get(0).clusterId();
+        }
+        try (KvClient client = KvClient.open(clientConfig().build())) {
+            client.checkService();
+        } catch (final KvException | ClientException e) {
+            throw new ClusterException("cannot measure " + String.join(",", addresses) + ": " + e.getMessage(), e);
         }
     }
 

@@ -21,7 +21,7 @@ final class StoreClients {
     }
 
     /**
-     * Connects to a cluster.
+     * Connects to a cluster, and rejects addresses that lead to another service.
      *
      * @param addresses client addresses of its nodes; null for the cluster on this machine
      * @param readerId the node that answers reads; null for any suitable node
@@ -33,7 +33,15 @@ final class StoreClients {
             config.readFrom(members.addressOf(readerId));
         }
         final ClientConfig settings = config.build();
-        return user.login(mode.isLocal() ? KvClient.open(settings) : KvClient.connect(settings))
-                .reading(mode);
+        final KvClient client = mode.isLocal() ? KvClient.open(settings) : KvClient.connect(settings);
+        try {
+            if (addresses != null) {
+                client.reading(mode).checkService();
+            }
+        } catch (final RuntimeException e) {
+            client.close();
+            throw e;
+        }
+        return user.login(client).reading(mode);
     }
 }
