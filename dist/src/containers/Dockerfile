@@ -10,7 +10,7 @@ COPY lib/balsa.jar /opt/balsa/lib/
 # Kubernetes accepts the user only as a number.
 RUN ln -s /opt/balsa/bin/balsa /usr/local/bin/balsa \
  && useradd --uid 7400 --user-group --no-create-home --shell /usr/sbin/nologin balsa \
- && install -d -o balsa -g balsa /var/lib/balsa
+ && install -d -m 700 -o balsa -g balsa /var/lib/balsa
 USER 7400:7400
 VOLUME /var/lib/balsa
 EXPOSE 7400 7401 7402

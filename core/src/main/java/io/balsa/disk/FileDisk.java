@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** The file system of the machine. Threading: safe for all threads. */
+/** The file system of the machine. New files and directories are {@link OwnerOnly}. Threading: safe for all threads. */
 public final class FileDisk implements Disk {
     /** Length of a lock file in bytes. The name of the holder is padded with spaces. */
     private static final int HOLDER_LENGTH = 32;
@@ -53,7 +53,7 @@ public final class FileDisk implements Disk {
     @Override
     public void createDirectory(final Path directory) throws IOException {
         try {
-            Files.createDirectories(directory);
+            OwnerOnly.createDirectories(directory);
         } catch (final FileSystemException e) {
             if (Files.isSymbolicLink(directory)) {
                 throw new FileSystemException(
@@ -284,7 +284,7 @@ public final class FileDisk implements Disk {
     /** Opens a file and creates it if necessary. Throws a {@link DiskFullException} if the disk is full. */
     private static FileChannel make(final Path file, final StandardOpenOption... options) throws IOException {
         try {
-            return FileChannel.open(file, options);
+            return OwnerOnly.open(file, options);
         } catch (final FileSystemException e) {
             throw ChannelFile.fullOr(e, file);
         }

@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.FreePorts;
+import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ final class ClusterEtcd {
     static void create(final Path clusterFolder) {
         if (!exists(clusterFolder)) {
             try {
-                Files.createDirectories(clusterFolder);
+                OwnerOnly.createDirectories(clusterFolder);
                 PropertyFiles.store(clusterFolder.resolve(FILE), new Properties());
             } catch (final IOException e) {
                 throw new ClusterException(

@@ -3,8 +3,8 @@ package io.balsa.kv.tools;
 import io.balsa.disk.DiskLock;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -26,7 +26,7 @@ final class ClusterLock implements AutoCloseable {
      */
     static ClusterLock take(final Path folder) {
         try {
-            Files.createDirectories(folder);
+            OwnerOnly.createDirectories(folder);
             return new ClusterLock(new FileDisk()
                     .lock(
                             folder.resolve("LOCK"),

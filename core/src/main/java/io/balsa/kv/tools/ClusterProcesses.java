@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.FreePorts;
+import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import java.io.IOException;
@@ -353,7 +354,7 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     private void writeFiles(final NodeProfile profile) throws IOException {
-        Files.createDirectories(folder());
+        OwnerOnly.createDirectories(folder());
         for (final NodeProcess node : nodes()) {
             configure(node, profile);
         }

@@ -2,15 +2,16 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.disk.OwnerOnly;
 import io.balsa.kv.KvServer;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class NodeProcess {
         }
         STARTING.lock();
         try {
-            Files.writeString(logFile(), "", UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            OwnerOnly.createFile(logFile());
             logLengthBeforeStart = Files.size(logFile());
             final String classPath = classPath();
             final Process process = new ProcessBuilder(command(classPath, isNew))
@@ -226,9 +227,11 @@ public final class NodeProcess {
     static void configure(
             final Path nodeFolder, final String advice, final Properties settings, final List<String> jvmArguments)
             throws IOException {
-        Files.createDirectories(nodeFolder);
+        OwnerOnly.createDirectories(nodeFolder);
         PropertyFiles.store(settingsFile(nodeFolder), advice, settings);
-        Files.writeString(nodeFolder.resolve(JVM_ARGUMENTS), advice + String.join("\n", jvmArguments) + "\n", UTF_8);
+        try (OutputStream out = OwnerOnly.replace(nodeFolder.resolve(JVM_ARGUMENTS))) {
+            out.write((advice + String.join("\n", jvmArguments) + "\n").getBytes(UTF_8));
+        }
     }
 
     /**

@@ -2,13 +2,14 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.disk.OwnerOnly;
 import io.balsa.tls.NodeCertificate;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
@@ -44,12 +45,10 @@ public final class TestAuthority {
         this.folder = folder;
         try {
             if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder.toAbsolutePath().getParent());
-                Files.createDirectory(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                OwnerOnly.createDirectories(folder);
             }
             if (!Files.exists(authorities())) {
-                Files.deleteIfExists(keyStore());
+                createKeyStore();
                 generate(AUTHORITY, List.of("-dname", "CN=Balsa test authority", "-ext", "bc:c", "-validity", "3650"));
                 export(AUTHORITY, authorities());
             }
@@ -85,10 +84,9 @@ public final class TestAuthority {
                 }
                 all.addAll(List.of(options));
                 generate(name, all);
-                writePem(
-                        key,
-                        "PRIVATE KEY",
-                        load().getKey(name, PASSWORD.toCharArray()).getEncoded());
+                try (OutputStream out = OwnerOnly.replace(key)) {
+                    out.write(pem("PRIVATE KEY", load().getKey(name, PASSWORD.toCharArray()).getEncoded()));
+                }
                 export(name, certificate);
             }
         } catch (final IOException | GeneralSecurityException e) {
@@ -106,17 +104,26 @@ public final class TestAuthority {
         return folder.resolve(AUTHORITY + ".p12");
     }
 
+    /** Creates the empty file for keytool, which would create it readable for all users. */
+    private void createKeyStore() throws IOException, GeneralSecurityException {
+        final KeyStore empty = KeyStore.getInstance("PKCS12");
+        empty.load(null, null);
+        try (OutputStream out = OwnerOnly.replace(keyStore())) {
+            empty.store(out, PASSWORD.toCharArray());
+        }
+    }
+
     private KeyStore load() throws IOException, GeneralSecurityException {
         return KeyStore.getInstance(keyStore().toFile(), PASSWORD.toCharArray());
     }
 
     private void export(final String name, final Path file) throws IOException, GeneralSecurityException {
-        writePem(file, "CERTIFICATE", load().getCertificate(name).getEncoded());
+        Files.write(file, pem("CERTIFICATE", load().getCertificate(name).getEncoded()));
     }
 
-    private static void writePem(final Path file, final String type, final byte[] bytes) throws IOException {
+    private static byte[] pem(final String type, final byte[] bytes) {
         final String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-        Files.writeString(file, "-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n");
+        return ("-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n").getBytes(UTF_8);
     }
 
     private void generate(final String name, final List<String> options) throws IOException {

@@ -1,0 +1,54 @@
+package io.balsa.disk;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/**
+ * Creates files and directories that only their owner can access. Logs, snapshots and their copies contain all data of a service,
+ * including the secrets of its users.
+ *
+ * <p>The mode is set by the call that creates the file, so no other user can open the file in between. Existing files and directories keep
+ * their mode. A file system without POSIX modes applies its own defaults.
+ *
+ * <p>Threading: any thread.
+ */
+public final class OwnerOnly {
+    private OwnerOnly() {}
+
+    /** Creates a directory and its missing parents with mode 0700. Does nothing if the directory exists. */
+    public static void createDirectories(final Path directory) throws IOException {
+        Files.createDirectories(directory, mode(directory, "rwx------"));
+    }
+
+    /** Creates an empty file with mode 0600. Does nothing if the file exists. */
+    public static void createFile(final Path file) throws IOException {
+        open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    }
+
+    /** Opens a file. If the options create the file, it gets mode 0600. */
+    public static FileChannel open(final Path file, final OpenOption... options) throws IOException {
+        return FileChannel.open(file, Set.of(options), mode(file, "rw-------"));
+    }
+
+    /** Replaces a file with a new one of mode 0600, and returns the stream that fills it. */
+    public static OutputStream replace(final Path file) throws IOException {
+        Files.deleteIfExists(file);
+        return Channels.newOutputStream(open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+    }
+
+    private static FileAttribute<?>[] mode(final Path path, final String permissions) {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return new FileAttribute<?>[0];
+        }
+        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))};
+    }
+}
