@@ -38,7 +38,9 @@ public final class AppliedSnapshot implements AutoCloseable {
     /** Writes the next part of the snapshot. Returns whether more bytes follow. */
     public boolean write(final SnapshotSink sink) throws IOException {
         if (clock != null) {
-            clock = clock.write(sink) ? clock : null;
+            if (!clock.write(sink)) {
+                closeClock();
+            }
             return true;
         }
         if (!sessionsWritten) {
@@ -50,7 +52,15 @@ public final class AppliedSnapshot implements AutoCloseable {
 
     @Override
     public void close() {
+        closeClock();
         sessions.close();
         state.close();
+    }
+
+    private void closeClock() {
+        if (clock != null) {
+            clock.close();
+            clock = null;
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.Timers;
 import io.balsa.statemachine.UnknownVersionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * load before it reads the entries.
  *
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
- * closes only the state machine.
+ * closes only the state machine and the timers.
  *
  * <p>Errors: if applying an entry throws an exception, the agent wraps it in an {@link ApplyException} that names the entry. Each later
  * {@link #doWork} throws it again, so no entry is ever skipped. Most exceptions of the state machine do not stop the agent, and are only
@@ -62,7 +63,7 @@ public final class ApplyAgent implements Agent {
     private final AtomicLong appliedIndex = new AtomicLong();
     private volatile boolean awaitingRestore;
     private boolean placed;
-    /** Whether the current entry is an unfinished time entry: a timer has just expired, and more timers may be due. */
+    /** Whether the current entry is an unfinished time entry: more timers may be due. */
     private boolean isInEntry;
     /** Whether the state machine has changed since the last call of {@link StateMachine#onBatchEnd}. */
     private boolean hasChanged;
@@ -155,7 +156,7 @@ public final class ApplyAgent implements Agent {
             return true;
         }
         final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
-        return calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
+        return clock.hasRoom() && calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
     }
 
     /**
@@ -370,7 +371,12 @@ public final class ApplyAgent implements Agent {
 
     @Override
     public void onClose() {
-        stateMachine.close();
+        CloseHelper.closeAll(stateMachine, this::closeTimers);
+    }
+
+    /** Frees the memory of the timers. The agent must not run any more. */
+    public void closeTimers() {
+        clock.close();
     }
 
     private int applyCommitted() {

@@ -24,9 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>All fields are little endian. This part starts with a negative number. Older releases expect the number of
  * sessions at that position. So older releases reject a snapshot with a clock.
  *
- * <p>Threading: created by the apply thread, then used by one other thread.
+ * <p>Threading: created by the apply thread, then used and closed by one other thread.
  */
-final class ClockImage {
+final class ClockImage implements AutoCloseable {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final int MARK = -1;
     private static final int HEADER_LENGTH = 16;
@@ -34,20 +34,21 @@ final class ClockImage {
     private static final int TIMERS_PER_WRITE = 4096;
 
     private final long timeMs;
-    /** Two elements per timer: its id, then its expiry time. */
-    private final long[] timers;
+    private final TimerBuckets timers;
+    private final int timerCount;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);
     private int written = -1;
+    private int place = TimerBuckets.NONE;
 
     ClockImage(final long timeMs, final TimerQueue queue) {
         this.timeMs = timeMs;
-        timers = queue.toArray();
+        timers = queue.copyOfTimers();
+        timerCount = queue.size();
     }
 
     /** Writes the next part. Returns whether more parts follow. */
     boolean write(final SnapshotSink sink) throws IOException {
-        final int timerCount = timers.length / 2;
         if (written < 0) {
             buffer.putInt(0, MARK, ORDER);
             buffer.putInt(4, timerCount, ORDER);
@@ -57,13 +58,19 @@ final class ClockImage {
         } else {
             final int count = Math.min(TIMERS_PER_WRITE, timerCount - written);
             for (int i = 0; i < count; i++) {
-                buffer.putLong(i * TIMER_LENGTH, timers[2 * (written + i)], ORDER);
-                buffer.putLong(i * TIMER_LENGTH + 8, timers[2 * (written + i) + 1], ORDER);
+                place = timers.nextOfAll(place);
+                buffer.putLong(i * TIMER_LENGTH, timers.idAt(place), ORDER);
+                buffer.putLong(i * TIMER_LENGTH + 8, timers.expiryAt(place), ORDER);
             }
             sink.write(buffer, 0, count * TIMER_LENGTH);
             written += count;
         }
         return written < timerCount;
+    }
+
+    @Override
+    public void close() {
+        timers.clear();
     }
 
     /** Returns whether a snapshot with this header starts with a clock. */
@@ -81,13 +88,18 @@ final class ClockImage {
         if (count < 0 || (long) count * TIMER_LENGTH > source.remaining()) {
             throw new IllegalStateException("the snapshot does not contain valid timers: count=" + count);
         }
-        final long[] timers = new long[Math.multiplyExact(2, count)];
-        final UnsafeBuffer timer = new UnsafeBuffer(new byte[TIMER_LENGTH]);
-        for (int i = 0; i < count; i++) {
-            source.read(timer, 0, TIMER_LENGTH);
-            timers[2 * i] = timer.getLong(0, ORDER);
-            timers[2 * i + 1] = timer.getLong(8, ORDER);
+        final PagedArray timers = new PagedArray();
+        try {
+            timers.ensureLongs(2L * count);
+            final UnsafeBuffer timer = new UnsafeBuffer(new byte[TIMER_LENGTH]);
+            for (long i = 0; i < count; i++) {
+                source.read(timer, 0, TIMER_LENGTH);
+                timers.putLong(2 * i, timer.getLong(0, ORDER));
+                timers.putLong(2 * i + 1, timer.getLong(8, ORDER));
+            }
+            clock.restore(header.getLong(8, ORDER), timers, count);
+        } finally {
+            timers.clear();
         }
-        clock.restore(header.getLong(8, ORDER), timers);
     }
 }

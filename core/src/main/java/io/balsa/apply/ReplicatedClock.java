@@ -4,6 +4,7 @@ import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateMemory;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.statemachine.UnknownVersionException;
@@ -16,13 +17,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 final class ReplicatedClock implements Timers {
+    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    /** Memory that is counted for a timer. This is about twice its usual size. */
+    private static final int BYTES_PER_TIMER = 64;
+
     private final @Nullable TimedStateMachine machine;
     private final MachineCalls calls;
     private final TimerQueue timers = new TimerQueue();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder entry = new TimeEntryDecoder();
+    private final long maxTimers =
+            Math.max(StateMemory.limitBytes(), Runtime.getRuntime().maxMemory()) / BYTES_PER_TIMER;
     private long timeMs;
     private long expiryTerm;
+    private boolean hasWarned;
 
     /** @param stateMachine gets the clock if it is a {@link TimedStateMachine} */
     ReplicatedClock(final StateMachine stateMachine, final MachineCalls calls) {
@@ -37,7 +45,7 @@ final class ReplicatedClock implements Timers {
      * Sets the clock to the time in an entry, and handles at most one expired timer. So the node can handle messages between two timers,
      * even if a million timers are due.
      *
-     * @return true if no timer was due, so the entry is complete; otherwise this method must be called again with the same entry
+     * @return true if the entry is complete; otherwise this method must be called again with the same entry
      */
     boolean onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, TimeEntryDecoder.BLOCK_LENGTH);
@@ -46,13 +54,38 @@ final class ReplicatedClock implements Timers {
                 timeMs,
                 entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
                         .timeMs());
-        if (!timers.tryExpire(timeMs)) {
-            return true;
+        final TimerQueue.Step step = timers.advance(timeMs);
+        if (step != TimerQueue.Step.EXPIRED) {
+            return step == TimerQueue.Step.DONE;
         }
         expiryTerm = cursor.term();
         calls.expire(timed, timers.expiredId(), timers.expiredAt());
         expiryTerm = 0;
         return false;
+    }
+
+    /**
+     * Returns whether there is memory for more timers. If not, the leader must reject all commands, because only the state machine knows
+     * which of them start a timer.
+     */
+    boolean hasRoom() {
+        final int count = timers.size();
+        if (count < maxTimers) {
+            return true;
+        }
+        if (!hasWarned) {
+            hasWarned = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the state machine has too many timers, so commands are rejected until some have expired: timers="
+                            + count + ", limit=" + maxTimers + "; raise -XX:MaxDirectMemorySize on every node");
+        }
+        return false;
+    }
+
+    /** Removes the timers, and frees their memory. */
+    void close() {
+        timers.clear();
     }
 
     /** Returns a copy for a snapshot, or null if the clock was never set and there are no timers. */
@@ -66,12 +99,12 @@ final class ReplicatedClock implements Timers {
      *
      * @param newTimers the id and the expiry of each timer
      */
-    void restore(final long newTimeMs, final long[] newTimers) {
+    void restore(final long newTimeMs, final PagedArray newTimers, final int count) {
         if (newTimeMs != 0) {
             timed();
         }
         timeMs = newTimeMs;
-        timers.load(newTimeMs, newTimers);
+        timers.load(newTimeMs, newTimers, count);
     }
 
     /** Returns a lower bound for the time at which the next timer expires, see {@link TimerQueue#nextExpiry}. */

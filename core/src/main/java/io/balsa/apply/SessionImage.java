@@ -139,7 +139,7 @@ final class SessionImage implements AutoCloseable {
             ClockImage.load(source, head, clock);
             read(source, head, HEADER_LENGTH);
         } else {
-            clock.restore(0, new long[0]);
+            clock.restore(0, new PagedArray(), 0);
         }
         events.clear();
         if (EventImage.isIn(head)) {

@@ -8,18 +8,26 @@ import java.util.BitSet;
 /**
  * The buckets of a timing wheel: a fixed number of unordered sets of timers.
  *
- * <p>A bucket is a linked list of chunks, and a chunk has 16 slots for timers, called places. So a bucket is mostly written and read in
+ * <p>A bucket is a linked list of chunks, and a chunk has 8 slots for timers, called places. So a bucket is mostly written and read in
  * sequence, and removing a timer only clears a bit. A chunk is reused after its last timer is removed. In the worst case, each timer
- * occupies a whole chunk of 256 bytes.
+ * occupies a whole chunk of 144 bytes.
  *
  * <p>Threading: one owner.
  */
 final class TimerBuckets {
     static final int NONE = -1;
 
-    private static final int PLACES_PER_CHUNK = 16;
+    private static final int PLACES_PER_CHUNK = 8;
     private static final int FULL = (1 << PLACES_PER_CHUNK) - 1;
-    private static final int INITIAL_CHUNKS = 4;
+
+    /** Field of a chunk: one bit for each place that has a timer. */
+    private static final int USED = 0;
+    /** Field of a chunk: the next chunk of its bucket. For a free chunk, the next free chunk. */
+    private static final int NEXT = 1;
+
+    private static final int PREVIOUS = 2;
+    private static final int BUCKET = 3;
+    private static final long FIELDS = 4;
 
     /** For each bucket, the chunk that takes new timers, or {@link #NONE}. */
     private final int[] heads;
@@ -29,36 +37,38 @@ final class TimerBuckets {
     private final BitSet occupied;
 
     /** For each place, the id and the expiry of its timer. */
-    private long[] timers = new long[2 * PLACES_PER_CHUNK * INITIAL_CHUNKS];
-    /** For each chunk, one bit for each place that has a timer. */
-    private int[] used = new int[INITIAL_CHUNKS];
-    /** For each chunk, the next chunk of its bucket. For a free chunk, the next free chunk. */
-    private int[] next = new int[INITIAL_CHUNKS];
+    private final PagedArray timers;
+    /** The fields of each chunk. */
+    private final PagedArray chunks;
 
-    private int[] previous = new int[INITIAL_CHUNKS];
-    private int[] bucketOfChunk = new int[INITIAL_CHUNKS];
     private int chunkCount;
     private int freeChunk = NONE;
 
     TimerBuckets(final int bucketCount) {
+        this(bucketCount, new PagedArray(), new PagedArray());
+        clear();
+    }
+
+    private TimerBuckets(final int bucketCount, final PagedArray timers, final PagedArray chunks) {
+        this.timers = timers;
+        this.chunks = chunks;
         heads = new int[bucketCount];
         counts = new int[bucketCount];
         earliest = new long[bucketCount];
         occupied = new BitSet(bucketCount);
-        clear();
     }
 
     /** Adds a timer to a bucket, and returns its place. */
     int add(final int bucket, final long id, final long expiry) {
         int chunk = heads[bucket];
-        if (chunk == NONE || used[chunk] == FULL) {
+        if (chunk == NONE || get(chunk, USED) == FULL) {
             chunk = addChunk(bucket);
         }
-        final int bit = Integer.numberOfTrailingZeros(~used[chunk]);
-        final int place = chunk * PLACES_PER_CHUNK + bit;
-        used[chunk] |= 1 << bit;
-        timers[2 * place] = id;
-        timers[2 * place + 1] = expiry;
+        final int bits = get(chunk, USED);
+        final int place = firstPlace(chunk, ~bits);
+        set(chunk, USED, bits | Integer.lowestOneBit(~bits));
+        timers.putLong(2L * place, id);
+        timers.putLong(2L * place + 1, expiry);
         counts[bucket]++;
         earliest[bucket] = Math.min(earliest[bucket], expiry);
         return place;
@@ -66,14 +76,18 @@ final class TimerBuckets {
 
     void remove(final int place) {
         final int chunk = place / PLACES_PER_CHUNK;
-        counts[bucketOfChunk[chunk]]--;
-        used[chunk] &= ~(1 << (place % PLACES_PER_CHUNK));
-        if (used[chunk] == 0) {
+        counts[get(chunk, BUCKET)]--;
+        final int bits = get(chunk, USED) & ~(1 << (place % PLACES_PER_CHUNK));
+        set(chunk, USED, bits);
+        if (bits == 0) {
             removeChunk(chunk);
         }
     }
 
+    /** Removes all timers, and frees the memory. */
     void clear() {
+        timers.clear();
+        chunks.clear();
         Arrays.fill(heads, NONE);
         Arrays.fill(counts, 0);
         Arrays.fill(earliest, Timers.NOT_SCHEDULED);
@@ -83,11 +97,11 @@ final class TimerBuckets {
     }
 
     long idAt(final int place) {
-        return timers[2 * place];
+        return timers.getLong(2L * place);
     }
 
     long expiryAt(final int place) {
-        return timers[2 * place + 1];
+        return timers.getLong(2L * place + 1);
     }
 
     int count(final int bucket) {
@@ -108,50 +122,51 @@ final class TimerBuckets {
         return bucket < untilBucketExclusive ? bucket : NONE;
     }
 
-    /** Copies the places of some timers in a bucket to the start of an array. The bucket must contain at least {@code count} timers. */
-    void copyPlaces(final int bucket, final int[] places, final int count) {
-        int copied = 0;
-        for (int chunk = heads[bucket]; copied < count; chunk = next[chunk]) {
-            for (int bits = used[chunk]; bits != 0 && copied < count; bits &= bits - 1) {
-                places[copied++] = firstPlace(chunk, bits);
-            }
-        }
+    /** Returns the place of the first timer in a bucket, or {@link #NONE}. */
+    int first(final int bucket) {
+        return firstOfChunk(heads[bucket]);
     }
 
-    /** Copies the ids of the timers in a bucket to the start of an array. */
-    void copyIds(final int bucket, final long[] ids) {
-        int count = 0;
-        for (int chunk = heads[bucket]; chunk != NONE; chunk = next[chunk]) {
-            for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
-                ids[count++] = idAt(firstPlace(chunk, bits));
-            }
-        }
+    /** Returns the place of the next timer in the same bucket, or {@link #NONE}. */
+    int next(final int place) {
+        final int chunk = place / PLACES_PER_CHUNK;
+        final int laterBits = get(chunk, USED) & (-2 << (place % PLACES_PER_CHUNK));
+        return laterBits == 0 ? firstOfChunk(get(chunk, NEXT)) : firstPlace(chunk, laterBits);
     }
 
-    /** Returns the id and the expiry of each timer in all buckets. {@code count} must be the total number of timers. */
-    long[] toArray(final int count) {
-        final long[] copy = new long[2 * count];
-        int length = 0;
-        for (int chunk = 0; chunk < chunkCount; chunk++) {
-            for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
-                final int place = firstPlace(chunk, bits);
-                copy[length++] = idAt(place);
-                copy[length++] = expiryAt(place);
+    /** Returns the lowest place above the given one that has a timer, in any bucket. Starts and ends with {@link #NONE}. */
+    int nextOfAll(final int place) {
+        int wanted = -1 << ((place + 1) % PLACES_PER_CHUNK);
+        for (int chunk = (place + 1) / PLACES_PER_CHUNK; chunk < chunkCount; chunk++, wanted = FULL) {
+            final int bits = get(chunk, USED) & wanted;
+            if (bits != 0) {
+                return firstPlace(chunk, bits);
             }
         }
+        return NONE;
+    }
+
+    /**
+     * Returns a copy of the timers without their buckets, see {@link PagedArray#copy}. Any one thread may read it with {@link #nextOfAll},
+     * and must then {@link #clear} it.
+     */
+    TimerBuckets copyOfTimers() {
+        final TimerBuckets copy = new TimerBuckets(0, timers.copy(), chunks.copy());
+        copy.chunkCount = chunkCount;
         return copy;
     }
 
     /** Returns a hash of all timers. It is the sum of their hashes, so it does not depend on where each timer is stored. */
     long hash() {
         long sum = 0;
-        for (int chunk = 0; chunk < chunkCount; chunk++) {
-            for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
-                final int place = firstPlace(chunk, bits);
-                sum += StateHash.mix(idAt(place), expiryAt(place));
-            }
+        for (int place = nextOfAll(NONE); place != NONE; place = nextOfAll(place)) {
+            sum += StateHash.mix(idAt(place), expiryAt(place));
         }
         return sum;
+    }
+
+    private int firstOfChunk(final int chunk) {
+        return chunk == NONE ? NONE : firstPlace(chunk, get(chunk, USED));
     }
 
     /** Returns the place in {@code chunk} that corresponds to the lowest set bit of {@code bits}. */
@@ -162,50 +177,51 @@ final class TimerBuckets {
     private int addChunk(final int bucket) {
         final int chunk;
         if (freeChunk == NONE) {
-            if (chunkCount == used.length) {
-                grow(chunkCount + (chunkCount >> 1));
-            }
             chunk = chunkCount++;
+            timers.ensureLongs(2L * Math.multiplyExact(chunkCount, PLACES_PER_CHUNK));
+            chunks.ensureInts(FIELDS * chunkCount);
         } else {
             chunk = freeChunk;
-            freeChunk = next[chunk];
+            freeChunk = get(chunk, NEXT);
         }
-        used[chunk] = 0;
-        bucketOfChunk[chunk] = bucket;
-        previous[chunk] = NONE;
-        next[chunk] = heads[bucket];
+        set(chunk, USED, 0);
+        set(chunk, BUCKET, bucket);
+        set(chunk, PREVIOUS, NONE);
+        set(chunk, NEXT, heads[bucket]);
         if (heads[bucket] == NONE) {
             occupied.set(bucket);
         } else {
-            previous[heads[bucket]] = chunk;
+            set(heads[bucket], PREVIOUS, chunk);
         }
         heads[bucket] = chunk;
         return chunk;
     }
 
     private void removeChunk(final int chunk) {
-        final int bucket = bucketOfChunk[chunk];
-        if (next[chunk] != NONE) {
-            previous[next[chunk]] = previous[chunk];
+        final int bucket = get(chunk, BUCKET);
+        final int after = get(chunk, NEXT);
+        final int before = get(chunk, PREVIOUS);
+        if (after != NONE) {
+            set(after, PREVIOUS, before);
         }
-        if (previous[chunk] == NONE) {
-            heads[bucket] = next[chunk];
+        if (before == NONE) {
+            heads[bucket] = after;
         } else {
-            next[previous[chunk]] = next[chunk];
+            set(before, NEXT, after);
         }
         if (heads[bucket] == NONE) {
             occupied.clear(bucket);
             earliest[bucket] = Timers.NOT_SCHEDULED;
         }
-        next[chunk] = freeChunk;
+        set(chunk, NEXT, freeChunk);
         freeChunk = chunk;
     }
 
-    private void grow(final int chunks) {
-        timers = Arrays.copyOf(timers, Math.multiplyExact(2 * PLACES_PER_CHUNK, chunks));
-        used = Arrays.copyOf(used, chunks);
-        next = Arrays.copyOf(next, chunks);
-        previous = Arrays.copyOf(previous, chunks);
-        bucketOfChunk = Arrays.copyOf(bucketOfChunk, chunks);
+    private int get(final int chunk, final int field) {
+        return chunks.getInt(FIELDS * chunk + field);
+    }
+
+    private void set(final int chunk, final int field, final int value) {
+        chunks.putInt(FIELDS * chunk + field, value);
     }
 }

@@ -1,10 +1,12 @@
 package io.balsa.apply;
 
 import io.balsa.statemachine.Timers;
+import java.util.Arrays;
 
 /**
  * Timers in the order of expiry and id: a hierarchical timing wheel (Varghese and Lauck, 1987), and a map from each id to its place.
- * Starting, moving and removing a timer take constant time. No operation allocates, except when the queue grows.
+ * Starting, moving and removing a timer take constant time. No operation allocates, except when the queue grows. The timers are
+ * outside the heap.
  *
  * <pre>
  *   level   a bucket covers   the level covers the current and the next
@@ -15,17 +17,29 @@ import io.balsa.statemachine.Timers;
  *
  * <p>A timer is in the lowest level that covers its expiry. As its expiry comes closer, the timer moves to lower levels. This is called
  * cascading. Each level has extra space, which can hold the timers from the next bucket of the level above. That bucket can therefore
- * cascade in small steps before it is due, and the thread never pauses for long.
+ * cascade in small steps before it is due. Cascading and sorting are done in slices, so no call takes long.
  *
- * <p>Threading: one owner.
+ * <p>Threading: one owner, which must {@link #clear} the queue at the end.
  */
 final class TimerQueue {
+    /** Maximum number of timers that one call of {@link #advance} visits. */
+    static final int SLICE = 1024;
+
+    /** The result of {@link #advance}. */
+    enum Step {
+        /** A timer has expired and was removed. {@link #expiredId} and {@link #expiredAt} describe it. */
+        EXPIRED,
+        /** The queue has more work to do. No timer may be changed until a call returns another result. */
+        BUSY,
+        /** No timer has expired. */
+        DONE
+    }
+
     private static final int NONE = TimerBuckets.NONE;
     private static final int LEVEL_BITS = 8;
     private static final int LEVELS = Long.SIZE / LEVEL_BITS;
     private static final int BUCKETS_PER_LEVEL = 2 << LEVEL_BITS;
-    /** Maximum number of ids in one call of {@code index.prefetch}, which loads their timers into the CPU cache. */
-    private static final int BATCH = 64;
+    private static final int BATCH = TimerIndex.BATCH;
 
     private final TimerBuckets buckets = new TimerBuckets(LEVELS * BUCKETS_PER_LEVEL);
     private final TimerIndex index = new TimerIndex(buckets);
@@ -37,15 +51,16 @@ final class TimerQueue {
 
     private final int[] newPlaces = new int[BATCH];
     private int newCount;
-    private final int[] cascading = new int[BATCH];
+    /** For each level, the number of timers that must still cascade early at the current time. */
+    private final int[] owed = new int[LEVELS];
     /**
      * A copy of the ids of the timers that expire at {@link #now}. Some of these timers may have been moved or removed after the ids were
      * copied.
      */
-    private final DueTimers due = new DueTimers(index, BATCH);
+    private final DueTimers due = new DueTimers(buckets, index);
     /** Current time of the wheel. No timer expires before this time. */
     private long now;
-    /** Time of the wheel at the last call of {@code cascadeEarly}. */
+    /** Time of the wheel at the last update of {@link #owed}. */
     private long cascadedAt;
 
     private long nextExpiry = Timers.NOT_SCHEDULED;
@@ -58,7 +73,7 @@ final class TimerQueue {
 
     /**
      * Returns a lower bound for the earliest expiry, or {@link Timers#NOT_SCHEDULED} if there is no timer. The result is exactly the
-     * earliest expiry, unless a timer was moved or removed. After {@link #tryExpire} has returned false, the result is later than the time
+     * earliest expiry, unless a timer was moved or removed. After {@link #advance} has returned {@code DONE}, the result is later than the time
      * that was passed to that call.
      */
     long nextExpiry() {
@@ -74,7 +89,7 @@ final class TimerQueue {
     /**
      * Adds a timer, or moves the one with this id.
      *
-     * @param expiry later than the last time that was passed to {@link #tryExpire} or {@link #load}
+     * @param expiry later than the last time that was passed to {@link #advance} or {@link #load}
      */
     void put(final long id, final long expiry) {
         newIds[newCount] = id;
@@ -100,29 +115,39 @@ final class TimerQueue {
     }
 
     /**
-     * Removes the earliest timer if it has expired. {@link #expiredId} and {@link #expiredAt} then describe it.
+     * Removes the earliest timer if it has expired, or does a slice of the work to find it.
      *
      * @param time the current time; not earlier than in the previous call
-     * @return false if no timer has expired at this time
      */
-    boolean tryExpire(final long time) {
+    Step advance(final long time) {
         indexNewTimers();
-        while (!tryTakeDue()) {
-            final int bucket = firstBucket();
-            nextExpiry = bucket == NONE ? Timers.NOT_SCHEDULED : buckets.earliest(bucket);
-            if (bucket == NONE || nextExpiry > time) {
-                now = time;
-                cascadeEarly();
-                return false;
-            }
-            now = nextExpiry;
-            if (bucket < BUCKETS_PER_LEVEL) {
-                due.fill(buckets, bucket);
+        int left = SLICE;
+        while (left > 0) {
+            if (!due.isReady()) {
+                left -= due.prepare(left);
+            } else if (due.hasNext()) {
+                expiredId = due.next();
+                if (expiryOf(expiredId) == now) {
+                    remove(expiredId);
+                    return Step.EXPIRED;
+                }
+                left--;
             } else {
-                cascade(bucket, buckets.count(bucket));
+                final int bucket = firstBucket();
+                nextExpiry = bucket == NONE ? Timers.NOT_SCHEDULED : buckets.earliest(bucket);
+                if (bucket == NONE || nextExpiry > time) {
+                    now = time;
+                    return cascadeEarly(left) ? Step.DONE : Step.BUSY;
+                }
+                now = nextExpiry;
+                if (bucket < BUCKETS_PER_LEVEL) {
+                    due.begin(bucket);
+                } else {
+                    left -= cascade(bucket, left);
+                }
             }
         }
-        return true;
+        return Step.BUSY;
     }
 
     long expiredId() {
@@ -137,27 +162,34 @@ final class TimerQueue {
      * Replaces all timers with the given timers. Some of them may be due already: several timers can expire at the same log entry, and a
      * snapshot can be taken when only some of these have fired.
      *
-     * @param timers the id and the expiry of each timer, in the format of {@link #toArray}
+     * @param timers the id and the expiry of each timer
      */
-    void load(final long time, final long[] timers) {
+    void load(final long time, final PagedArray timers, final int count) {
+        clear();
+        now = time;
+        for (long i = 0; i < count; i++) {
+            now = Math.min(now, timers.getLong(2 * i + 1));
+        }
+        cascadedAt = now;
+        for (long i = 0; i < count; i++) {
+            put(timers.getLong(2 * i), timers.getLong(2 * i + 1));
+        }
+    }
+
+    /** Removes all timers, and frees the memory. */
+    void clear() {
         index.clear();
         newCount = 0;
         nextExpiry = Timers.NOT_SCHEDULED;
         buckets.clear();
         due.clear();
-        now = time;
-        for (int i = 1; i < timers.length; i += 2) {
-            now = Math.min(now, timers[i]);
-        }
-        cascadedAt = now;
-        for (int i = 0; i < timers.length; i += 2) {
-            put(timers[i], timers[i + 1]);
-        }
+        Arrays.fill(owed, 0);
     }
 
-    /** Returns the id and the expiry of each timer. The order of the timers can differ between replicas. */
-    long[] toArray() {
-        return buckets.toArray(size());
+    /** See {@link TimerBuckets#copyOfTimers}. The order of the timers can differ between replicas. */
+    TimerBuckets copyOfTimers() {
+        indexNewTimers();
+        return buckets.copyOfTimers();
     }
 
     /** Returns a hash that depends only on the ids and their expiries. */
@@ -168,7 +200,7 @@ final class TimerQueue {
 
     private void indexNewTimers() {
         if (newCount > 1) {
-            index.prefetch(newIds, 0, newCount);
+            index.prefetch(newIds, newCount);
         }
         for (int i = 0; i < newCount; i++) {
             final int oldPlace = index.put(newIds[i], newPlaces[i]);
@@ -177,16 +209,6 @@ final class TimerQueue {
             }
         }
         newCount = 0;
-    }
-
-    private boolean tryTakeDue() {
-        while (due.hasNext()) {
-            expiredId = due.next();
-            if (expiryOf(expiredId) == now) {
-                return remove(expiredId);
-            }
-        }
-        return false;
     }
 
     /**
@@ -209,30 +231,40 @@ final class TimerQueue {
         return first;
     }
 
-    /** On each level, moves some timers from the next bucket to lower levels, so that the bucket is empty when the wheel reaches it. */
-    private void cascadeEarly() {
-        if (now == cascadedAt) {
-            return;
-        }
+    /**
+     * On each level, moves some timers from the next bucket to lower levels, so that the bucket is empty when the wheel reaches it. Returns
+     * false if it has stopped at the limit.
+     */
+    private boolean cascadeEarly(final int limit) {
         final double elapsed = (double) (now - cascadedAt);
         cascadedAt = now;
+        int left = limit;
         for (int level = 1; level < LEVELS; level++) {
-            final long width = 1L << (level * LEVEL_BITS);
-            final long left = width - 1 - (now & (width - 1));
             final int bucket = bucketAt(level, tick(level, now) + 1);
-            cascade(bucket, (int) Math.ceil(buckets.count(bucket) * (elapsed / (elapsed + (double) left))));
+            if (elapsed > 0) {
+                final long width = 1L << (level * LEVEL_BITS);
+                final long remaining = width - 1 - (now & (width - 1));
+                owed[level] = (int) Math.ceil(buckets.count(bucket) * (elapsed / (elapsed + (double) remaining)));
+            }
+            final int moved = cascade(bucket, Math.min(owed[level], left));
+            owed[level] -= moved;
+            left -= moved;
         }
+        return left > 0;
     }
 
-    private void cascade(final int bucket, final int count) {
-        for (int left = count; left > 0; left -= BATCH) {
-            final int batch = Math.min(left, BATCH);
-            buckets.copyPlaces(bucket, cascading, batch);
-            for (int i = 0; i < batch; i++) {
-                put(buckets.idAt(cascading[i]), buckets.expiryAt(cascading[i]));
-            }
-            indexNewTimers();
+    /** Moves up to {@code limit} timers of a bucket to lower levels, and returns their number. */
+    private int cascade(final int bucket, final int limit) {
+        final int count = Math.min(limit, buckets.count(bucket));
+        int place = buckets.first(bucket);
+        for (int i = 0; i < count; i++) {
+            // Find the next timer first, because the put may free the chunk of this one.
+            final int following = buckets.next(place);
+            put(buckets.idAt(place), buckets.expiryAt(place));
+            place = following;
         }
+        indexNewTimers();
+        return count;
     }
 
     private int bucketOf(final long expiry) {

@@ -37,6 +37,7 @@ final class LeaderClock {
     private final boolean isUsed;
     private final int timedSince;
     private final int stepMs;
+    private final boolean isSteady;
     private final SlewedClock clock = new SlewedClock();
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
     private final TimeEntryEncoder entry =
@@ -76,6 +77,7 @@ final class LeaderClock {
         isUsed = stateMachine instanceof TimedStateMachine;
         timedSince = stateMachine instanceof TimedStateMachine timed ? timed.timedSince() : 0;
         stepMs = stateMachine instanceof TimedStateMachine timed ? timed.timeStepMs() : 1;
+        isSteady = stateMachine instanceof TimedStateMachine timed && timed.needsSteadyClock();
     }
 
     /** Returns the length of a time entry in the log, or 0 if the clock is not used. */
@@ -102,6 +104,11 @@ final class LeaderClock {
             final long nowMs = nowMs();
             isSet = nowMs >= expiryMs && write(nowMs);
             isBlocked = nowMs >= expiryMs && !isSet && !log.canTake(FRAME_BYTES);
+        } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
+            // The cluster works, but this node is still busy with timers. Without further time entries, the state
+            // machine would take this period for an outage.
+            final long nowMs = nowMs();
+            isSet = nowMs >= writtenMs + stepMs && write(nowMs);
         }
         return isSet ? 1 : 0;
     }

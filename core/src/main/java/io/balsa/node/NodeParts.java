@@ -130,6 +130,7 @@ final class NodeParts implements AutoCloseable {
             final ReadQueue reads = new ReadQueue(
                     config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
+            opened.push(apply::closeTimers);
             recovery.restore(apply);
             snapshots = snapshotWork(environment, egress);
             statusPublisher = new StatusPublisher(status, raft, recovery.log(), origin, syncAgent, apply, snapshots);

@@ -26,6 +26,16 @@ public interface TimedStateMachine extends StateMachine {
     }
 
     /**
+     * Returns whether the leader keeps setting the clock, once per {@link #timeStepMs}, while it handles many expired timers. The clock then
+     * jumps only if the cluster was unavailable. The timers must not cause endless work, or the nodes would fall further and further behind.
+     *
+     * @hidden only the key-value store uses it
+     */
+    default boolean needsSteadyClock() {
+        return false;
+    }
+
+    /**
      * Gives the state machine the clock and the timers. Called once, before {@link #loadSnapshot} and before all other methods of this
      * interface. The default does nothing.
      */

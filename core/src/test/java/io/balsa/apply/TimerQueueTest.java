@@ -2,19 +2,25 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import io.balsa.apply.TimerQueue.Step;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.Seeds;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The queue behaves like a sorted set of timers, after any sequence of operations. */
 class TimerQueueTest {
     private static final int SEEDS = 200;
     private static final int STEPS = 400;
+    private static final int MANY = 40 * TimerQueue.SLICE;
     private static final long TODAY_MS = 1_800_000_000_000L;
 
     @Test
@@ -25,7 +31,7 @@ class TimerQueueTest {
     @Test
     void shouldReportTheExactExpiryWhenNoTimerWasMovedOrRemoved() {
         final TimerQueue queue = new TimerQueue();
-        queue.tryExpire(TODAY_MS);
+        tryExpire(queue, TODAY_MS);
         for (int bits = 61; bits >= 0; bits--) {
             queue.put(bits, TODAY_MS + (1L << bits));
         }
@@ -33,10 +39,10 @@ class TimerQueueTest {
         for (int bits = 0; bits <= 61; bits++) {
             final long expiry = TODAY_MS + (1L << bits);
             assertThat(queue.nextExpiry()).isEqualTo(expiry);
-            assertThat(queue.tryExpire(expiry - 1)).isFalse();
-            assertThat(queue.tryExpire(expiry)).isTrue();
+            assertThat(tryExpire(queue, expiry - 1)).isFalse();
+            assertThat(tryExpire(queue, expiry)).isTrue();
             assertThat(queue.expiredId()).isEqualTo(bits);
-            assertThat(queue.tryExpire(expiry)).isFalse();
+            assertThat(tryExpire(queue, expiry)).isFalse();
         }
 
         assertThat(queue.nextExpiry()).isEqualTo(Timers.NOT_SCHEDULED);
@@ -47,10 +53,112 @@ class TimerQueueTest {
         final TimerQueue queue = new TimerQueue();
         queue.put(7, Long.MAX_VALUE - 1);
 
-        assertThat(queue.tryExpire(Long.MAX_VALUE - 2)).isFalse();
-        assertThat(queue.tryExpire(Long.MAX_VALUE)).isTrue();
+        assertThat(tryExpire(queue, Long.MAX_VALUE - 2)).isFalse();
+        assertThat(tryExpire(queue, Long.MAX_VALUE)).isTrue();
         assertThat(queue.expiredAt()).isEqualTo(Long.MAX_VALUE - 1);
-        assertThat(queue.tryExpire(Long.MAX_VALUE)).isFalse();
+        assertThat(tryExpire(queue, Long.MAX_VALUE)).isFalse();
+    }
+
+    @Test
+    void shouldSortInSlicesWhenManyTimersExpireTogether() {
+        final long[] ids = new Random(1).longs(MANY).toArray();
+        final TimerQueue queue = new TimerQueue();
+        Arrays.stream(ids).forEach(id -> queue.put(id, 1));
+
+        // One pass copies the ids. Each of their bytes needs two more.
+        assertThat(slicesBefore(Step.EXPIRED, queue, 1)).isEqualTo((1 + 2 * Long.BYTES) * MANY / TimerQueue.SLICE);
+
+        final LongStream.Builder expired = LongStream.builder().add(queue.expiredId());
+        while (tryExpire(queue, 1)) {
+            expired.add(queue.expiredId());
+        }
+        assertThat(expired.build().toArray())
+                .isEqualTo(Arrays.stream(ids).sorted().toArray());
+    }
+
+    @Test
+    void shouldCascadeInSlicesBeforeAndWhenABucketIsDue() {
+        final long start = 3 << 16;
+        final TimerQueue queue = new TimerQueue();
+        queue.put(-1, start);
+        LongStream.range(1, MANY).forEach(id -> queue.put(id, start + 1_000 + id));
+
+        final int early = slicesBefore(Step.DONE, queue, start * 3 / 4);
+        final int late = slicesBefore(Step.EXPIRED, queue, start);
+
+        assertThat(early).isEqualTo(MANY * 3 / 4 / TimerQueue.SLICE);
+        assertThat(late).isEqualTo(MANY / 4 / TimerQueue.SLICE);
+    }
+
+    @Test
+    void shouldSkipCancelledTimersInSlices() {
+        final TimerQueue queue = new TimerQueue();
+        LongStream.rangeClosed(0, MANY).forEach(id -> queue.put(id, 1));
+        tryExpire(queue, 1);
+        LongStream.rangeClosed(1, MANY).forEach(queue::remove);
+
+        assertThat(slicesBefore(Step.DONE, queue, 1)).isEqualTo(MANY / TimerQueue.SLICE);
+    }
+
+    @Test
+    void shouldKeepACopyWhileTheQueueChangesAndEnds() {
+        final TimerQueue queue = new TimerQueue();
+        LongStream.range(0, MANY).forEach(id -> queue.put(id, 1 + id));
+        final long hash = queue.hash();
+
+        final TimerBuckets copy = queue.copyOfTimers();
+        LongStream.range(0, MANY / 2).forEach(id -> queue.put(id, 7));
+        queue.clear();
+
+        queue.load(0, read(copy), MANY);
+        assertThat(queue.hash()).isEqualTo(hash);
+    }
+
+    @Test
+    void shouldUseLessThanAByteOfHeapForATimerAndItsCopy() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final TimerQueue queue = new TimerQueue();
+        queue.put(0, 1);
+        tryExpire(queue, 1);
+        final long before = threads.getCurrentThreadAllocatedBytes();
+
+        for (int id = 0; id < 4 * MANY; id++) {
+            queue.put(id, 2);
+        }
+        queue.copyOfTimers().clear();
+        tryExpire(queue, 2);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(4 * MANY);
+    }
+
+    private static int slicesBefore(final Step expected, final TimerQueue queue, final long time) {
+        for (int count = 0; ; count++) {
+            final Step step = queue.advance(time);
+            if (step != Step.BUSY) {
+                assertThat(step).isEqualTo(expected);
+                return count;
+            }
+        }
+    }
+
+    private static boolean tryExpire(final TimerQueue queue, final long time) {
+        Step step = Step.BUSY;
+        while (step == Step.BUSY) {
+            step = queue.advance(time);
+        }
+        return step == Step.EXPIRED;
+    }
+
+    private static PagedArray read(final TimerBuckets copy) {
+        final PagedArray timers = new PagedArray();
+        long length = 0;
+        for (int place = copy.nextOfAll(TimerBuckets.NONE); place != TimerBuckets.NONE; place = copy.nextOfAll(place)) {
+            timers.ensureLongs(length + 2);
+            timers.putLong(length++, copy.idAt(place));
+            timers.putLong(length++, copy.expiryAt(place));
+        }
+        copy.clear();
+        return timers;
     }
 
     private record Timer(long id, long expiry) {}
@@ -88,6 +196,7 @@ class TimerQueueTest {
                 }
             }
             expireUntil(Long.MAX_VALUE / 2);
+            queue.clear();
         }
 
         /** Changes several timers without reading the queue in between. */
@@ -120,7 +229,7 @@ class TimerQueueTest {
         private void expireUntil(final long newTime) {
             time = newTime;
             while (!sorted.isEmpty() && sorted.first().expiry() <= time) {
-                assertThat(queue.tryExpire(time)).isTrue();
+                assertThat(tryExpire(queue, time)).isTrue();
                 assertThat(new Timer(queue.expiredId(), queue.expiredAt())).isEqualTo(sorted.first());
                 forget(queue.expiredId());
                 checkNextExpiry();
@@ -128,7 +237,7 @@ class TimerQueueTest {
                     change(1);
                 }
             }
-            assertThat(queue.tryExpire(time)).isFalse();
+            assertThat(tryExpire(queue, time)).isFalse();
             assertThat(queue.nextExpiry()).isGreaterThan(time);
             checkNextExpiry();
         }
@@ -145,11 +254,14 @@ class TimerQueueTest {
         /** Continues with a copy, as after a snapshot. */
         private void restore() {
             final long hash = queue.hash();
-            final long[] timers = queue.toArray();
+            final int count = queue.size();
+            final PagedArray timers = read(queue.copyOfTimers());
             if (random.nextBoolean()) {
+                queue.clear();
                 queue = new TimerQueue();
             }
-            queue.load(time, timers);
+            queue.load(time, timers, count);
+            timers.clear();
             assertThat(queue.hash()).isEqualTo(hash).isNotZero();
         }
 
