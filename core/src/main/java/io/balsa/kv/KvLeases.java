@@ -7,6 +7,7 @@ import io.balsa.kv.store.LeaseTable;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.Timers;
 import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
@@ -75,10 +76,7 @@ final class KvLeases {
         }
         long id = request.argument();
         if (id == 0) {
-            id = command.index();
-            while (leases.exists(id)) {
-                id++;
-            }
+            id = unusedId(command);
         } else if (leases.exists(id)) {
             reads.answer(response, KvStatus.LEASE_EXISTS);
             return;
@@ -90,6 +88,19 @@ final class KvLeases {
         put(response, 0, id);
         put(response, 1, ttlMs);
         end(response, 2);
+    }
+
+    /**
+     * Returns the index of the command, unless a client has chosen that id. Clients may have chosen millions of the following ids, too. So
+     * the search then jumps to ids that no index reaches.
+     */
+    private long unusedId(final CommittedCommand command) {
+        final boolean jumps = command.version() >= KvRequestLayout.SCATTERED_IDS_SINCE;
+        long id = command.index();
+        for (long attempt = 0; leases.exists(id); attempt++) {
+            id = jumps ? Long.MAX_VALUE - (StateHash.mix(StateHash.mix(attempt, id), command.timeMs()) >>> 2) : id + 1;
+        }
+        return id;
     }
 
     void revoke(final KvRequest request, final ResponseWriter response) {

@@ -64,6 +64,8 @@ public final class KvRequestLayout {
     static final int LEASE_TERMS_SINCE = 5;
     /** First command version in which a read can show the state between two operations of a transaction. */
     static final int INNER_READS_SINCE = 5;
+    /** First command version in which the search for an unused lease id does not try one id after the other. */
+    static final int SCATTERED_IDS_SINCE = 6;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */

@@ -71,6 +71,16 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvLeases.TIME_STEP_MS;
     }
 
+    /**
+     * Returns true, because a jump of the clock extends all leases.
+     *
+     * @hidden only the node uses it
+     */
+    @Override
+    public boolean needsSteadyClock() {
+        return true;
+    }
+
     @Override
     public void useTimers(final Timers replicated) {
         timers = replicated;
@@ -146,6 +156,7 @@ public final class KvStateMachine implements TimedStateMachine {
             case KvRequestLayout.TRANSACTION ->
                 (!has(KvItemLayout.PUT, command) || hasRoom(pendingBytes + length))
                         && (!has(KvItemLayout.DELETE, command) || canDelete(pendingBytes + length));
+            case KvRequestLayout.LEASE_GRANT -> room.isForLease(parts.store, pendingBytes + length);
             default -> hasRoom(pendingBytes + length);
         };
     }
@@ -155,22 +166,16 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private boolean hasRoom(final long commandBytes) {
-        // Release the memory of compacted changes now. If the store is full, there may be no later command that
-        // releases it.
-        parts.store.release(room.isFull());
         // A compaction to the newest revision R cannot free the changes of R. So a full store may accept a short put
         // after that compaction. The put creates revision R + 1, so the next compaction can free the changes of R.
-        return room.isFor(parts.store.current(), commandBytes)
+        return room.isFor(parts.store, commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
     }
 
     private boolean canDelete(final long commandBytes) {
-        if (parts.store.limits().bytes() <= HistoryLimits.RECENT.bytes()) {
-            return true;
-        }
-        parts.store.release(room.isFull());
-        return room.isForHistoryOfDeletes(parts.store.current(), parts.store.historyBytes(), commandBytes);
+        return parts.store.limits().bytes() <= HistoryLimits.RECENT.bytes()
+                || room.isForHistoryOfDeletes(parts.store, commandBytes);
     }
 
     @Override
@@ -212,6 +217,16 @@ public final class KvStateMachine implements TimedStateMachine {
     /** Returns the store and the classes that work on it. Loading a snapshot replaces all of them. */
     KvParts parts() {
         return parts;
+    }
+
+    /**
+     * Raises the revision by {@code count}, at least 1, and compacts the history. The store must not belong to a running node.
+     *
+     * @hidden only the command line uses it
+     */
+    public void skipRevisions(final long count) {
+        parts.store.skipRevisions(count);
+        publish();
     }
 
     /** Returns the number of keys. */

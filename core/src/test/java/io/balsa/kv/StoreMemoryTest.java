@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.kv.history.HistoryLimits;
-import io.balsa.kv.store.BPlusTree;
-import io.balsa.kv.store.FrozenTree;
+import io.balsa.kv.store.RevisionStore;
+import io.balsa.kv.store.StoreSnapshot;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -60,17 +60,17 @@ class StoreMemoryTest {
     /** All nodes may write a snapshot at the same time. If each used more memory than it has, the system would end all of them. */
     @Test
     void shouldRejectWritesWhileASnapshotNeedsTheRestOfTheMemory() {
-        try (BPlusTree tree = new BPlusTree()) {
-            final StoreRoom room = new StoreRoom(() -> 10 * MEGABYTE - tree.reservedBytes(), MEGABYTE);
-            write(tree);
-            final FrozenTree snapshot = tree.freeze();
-            assertThat(room.isFor(tree, 1)).isTrue();
+        try (RevisionStore store = new RevisionStore()) {
+            final StoreRoom room = new StoreRoom(() -> 10 * MEGABYTE - store.reservedBytes(), MEGABYTE);
+            write(store);
+            final StoreSnapshot snapshot = new StoreSnapshot(store);
+            assertThat(room.isFor(store, 1)).isTrue();
 
-            write(tree);
-            assertThat(room.isFor(tree, 1)).isFalse();
+            write(store);
+            assertThat(room.isFor(store, 1)).isFalse();
 
             snapshot.close();
-            assertThat(room.isFor(tree, 1)).isTrue();
+            assertThat(room.isFor(store, 1)).isTrue();
         }
     }
 
@@ -300,11 +300,11 @@ class StoreMemoryTest {
         return ("key " + number).getBytes(UTF_8);
     }
 
-    private static void write(final BPlusTree tree) {
+    private static void write(final RevisionStore store) {
         final UnsafeBuffer value = new UnsafeBuffer(new byte[VALUE_BYTES]);
         for (int i = 0; i < 80; i++) {
             final UnsafeBuffer key = new UnsafeBuffer(key(i));
-            tree.put(key, 0, key.capacity(), value, 0, VALUE_BYTES, 1);
+            store.put(key, 0, key.capacity(), value, 0, VALUE_BYTES, 1, 0);
         }
     }
 

@@ -34,10 +34,10 @@ final class FrozenPages {
     private final List<StateMemory> orphans = new ArrayList<>();
     private volatile boolean released;
 
-    FrozenPages(final PageTable table, final int pageCount) {
+    FrozenPages(final PageTable table, final int pageCount, final BitSet freePages) {
         this.table = table;
         this.pageCount = pageCount;
-        apart = new BitSet(pageCount);
+        apart = freePages;
     }
 
     PageTable table() {
@@ -55,14 +55,6 @@ final class FrozenPages {
 
     void setApart(final int id) {
         apart.set(id);
-    }
-
-    /**
-     * Returns the number of the next page that no longer shares its memory with this snapshot. The search starts at page {@code id}.
-     * Returns a negative number if there is no such page.
-     */
-    int nextApart(final int id) {
-        return apart.nextSetBit(id);
     }
 
     boolean isReleased() {

@@ -1,16 +1,13 @@
 package io.balsa.kv.store;
 
-import io.balsa.statemachine.StateMemory;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import org.agrona.BitUtil;
+import java.util.BitSet;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allocates off-heap pages of one size, identified by number. Memory is allocated in chunks of {@link #CHUNK_LENGTH} bytes, and kept
- * until {@link #close}. Freed pages are reused before a new chunk is allocated.
+ * Allocates off-heap pages of one size, identified by number. Their memory comes from a {@link FramePool}.
  *
  * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, a page gets its own copy of that memory before its first
  * write ({@link #writable}). The page keeps its number, so references to it stay valid. While no pages are frozen, this copy-on-write costs
@@ -19,60 +16,50 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
  */
-final class PageArena implements AutoCloseable {
+final class PageArena {
     /** Means "no page"; never used as the number of a page. */
     static final int NO_PAGE = 0;
-    /** Length of a chunk: the number of bytes in one allocation from the operating system. */
-    static final int CHUNK_LENGTH = 1 << 20;
 
     private static final int FIRST_PAGE = NO_PAGE + 1;
 
     private final int pageLength;
-    private final List<StateMemory> chunks = new ArrayList<>();
+    private final FramePool pool;
     private final PageTable table = new PageTable();
-    /**
-     * Free list, by page number. It is not stored in the pages themselves, because a snapshot may still read the memory of a freed page.
-     */
-    private int[] nextFree = new int[FIRST_PAGE];
-    /** Stack of unused memory blocks. They come from a new chunk, or are left over from a released snapshot. */
-    private UnsafeBuffer[] spares = new UnsafeBuffer[0];
+    /** The old frames of pages that were changed or freed after the snapshot was taken. Only the snapshot still uses them. */
+    private final IntArrayList retired = new IntArrayList();
+    /** For each page in use, its frame. For a free page, the next free page. */
+    private int[] frames = new int[Long.SIZE];
+    /** One bit for each page, set if the page is free. */
+    private long[] freeBits = new long[1];
 
-    private int spareCount;
     private int pageCount = FIRST_PAGE;
     private int freeHead = NO_PAGE;
     private int usedPages;
-    /** Number of pages that were changed or freed after the snapshot was taken. Only the snapshot still uses their old memory. */
-    private int frozenPages;
-
     private @Nullable FrozenPages frozen;
 
-    /**
-     * Creates an arena without allocating memory.
-     *
-     * @param pageLength length of a page in bytes, a power of two, at most {@link #CHUNK_LENGTH}
-     */
-    PageArena(final int pageLength) {
-        if (!BitUtil.isPowerOfTwo(pageLength) || pageLength < Long.BYTES || pageLength > CHUNK_LENGTH) {
-            throw new IllegalArgumentException("page length out of range: pageLength=" + pageLength);
-        }
+    /** @param pageLength length of a page in bytes, one of the two frame lengths of the pool */
+    PageArena(final FramePool pool, final int pageLength) {
+        this.pool = pool;
         this.pageLength = pageLength;
     }
 
     /** Allocates a writable page with undefined contents, and returns its number. */
     int allocate() {
+        takeBack();
         final int id = freeHead == NO_PAGE ? newPage() : reusedPage();
+        takeFrame(id);
         usedPages++;
         return id;
     }
 
     /** Frees a page. */
     void free(final int id) {
-        final FrozenPages pages = frozen;
-        if (pages != null && !pages.isApart(id)) {
-            frozenPages++;
+        if (!tryRetire(id)) {
+            pool.release(frames[id], pageLength);
         }
-        nextFree[id] = freeHead;
+        frames[id] = freeHead;
         freeHead = id;
+        freeBits[id / Long.SIZE] |= 1L << id;
         usedPages--;
     }
 
@@ -83,8 +70,10 @@ final class PageArena implements AutoCloseable {
 
     /** Returns the memory of a page for reading and writing; <em>borrowed</em> until the page is freed, or made writable again. */
     UnsafeBuffer writable(final int id) {
-        if (frozen != null) {
-            thaw(id);
+        if (frozen != null && tryRetire(id)) {
+            final UnsafeBuffer old = table.page(id);
+            takeFrame(id);
+            table.page(id).putBytes(0, old, 0, pageLength);
         }
         return table.page(id);
     }
@@ -104,12 +93,8 @@ final class PageArena implements AutoCloseable {
         if (frozen != null) {
             throw new IllegalStateException("the pages are already frozen; close the previous snapshot first");
         }
-        final FrozenPages pages = new FrozenPages(table.copy(pageCount), pageCount);
-        for (int id = freeHead; id != NO_PAGE; id = nextFree[id]) {
-            pages.setApart(id);
-        }
-        frozen = pages;
-        return pages;
+        frozen = new FrozenPages(table.copy(pageCount), pageCount, BitSet.valueOf(freeBits));
+        return frozen;
     }
 
     /** Returns the number of pages in use. */
@@ -117,131 +102,56 @@ final class PageArena implements AutoCloseable {
         return usedPages;
     }
 
-    /** Returns the number of bytes allocated from the operating system. */
-    long reservedBytes() {
-        return (long) chunks.size() * CHUNK_LENGTH;
-    }
-
-    /** Returns the number of allocated bytes that neither a page nor a snapshot uses. */
-    long freeBytes() {
-        takeBack();
-        return reservedBytes() - (long) (usedPages + frozenPages) * pageLength;
-    }
-
-    private int newPage() {
-        final UnsafeBuffer memory = takeMemory();
-        final int id = pageCount;
-        pageCount++;
-        table.ensure(pageCount);
-        if (nextFree.length < pageCount) {
-            nextFree = Arrays.copyOf(nextFree, pageCount * 2);
-        }
-        table.set(id, memory);
-        return id;
-    }
-
-    private int reusedPage() {
-        final int id = freeHead;
-        if (frozen != null && isFrozen(id)) {
-            // The snapshot still needs the memory of this freed page, so give the page other memory. The old contents
-            // are not copied, because the contents of a new page are undefined.
-            table.set(id, takeMemory());
-        }
-        freeHead = nextFree[id];
-        return id;
-    }
-
-    private void thaw(final int id) {
-        if (isFrozen(id)) {
-            final UnsafeBuffer copy = takeMemory();
-            copy.putBytes(0, table.page(id), 0, pageLength);
-            table.set(id, copy);
-            frozenPages++;
-        }
-    }
-
-    /** Returns whether a reader still needs the page's memory. If so, the caller must give the page other memory. */
-    private boolean isFrozen(final int id) {
-        takeBack();
-        final FrozenPages pages = frozen;
-        if (pages == null || pages.isApart(id)) {
-            return false;
-        }
-        pages.setApart(id);
-        return true;
-    }
-
     /** If the reader has released its snapshot, makes the memory that only the snapshot used available again. */
-    @SuppressWarnings("ReferenceEquality") // Compares buffers by identity, not by content.
-    private void takeBack() {
-        final FrozenPages pages = frozen;
-        if (pages == null || !pages.isReleased()) {
-            return;
-        }
-        frozen = null;
-        frozenPages = 0;
-        for (int id = pages.nextApart(FIRST_PAGE); id >= 0; id = pages.nextApart(id + 1)) {
-            final UnsafeBuffer memory = pages.table().page(id);
-            if (memory != table.page(id)) {
-                addSpare(memory);
+    void takeBack() {
+        if (frozen != null && frozen.isReleased()) {
+            frozen = null;
+            while (!retired.isEmpty()) {
+                pool.release(retired.popInt(), pageLength);
             }
         }
     }
 
-    private UnsafeBuffer takeMemory() {
-        if (spareCount == 0) {
-            addChunk();
+    private int newPage() {
+        if (pageCount == frames.length) {
+            frames = Arrays.copyOf(frames, 2 * frames.length);
+            freeBits = Arrays.copyOf(freeBits, 2 * freeBits.length);
         }
-        spareCount--;
-        return spares[spareCount];
+        table.ensure(pageCount + 1);
+        return pageCount++;
     }
 
-    private void addChunk() {
-        final StateMemory chunk = newChunk();
-        chunks.add(chunk);
-        // Push in reverse order, so that pages are allocated in the order of their addresses.
-        for (int offset = CHUNK_LENGTH - pageLength; offset >= 0; offset -= pageLength) {
-            addSpare(new UnsafeBuffer(chunk.buffer(), offset, pageLength));
-        }
+    private int reusedPage() {
+        final int id = freeHead;
+        freeHead = frames[id];
+        freeBits[id / Long.SIZE] &= ~(1L << id);
+        return id;
     }
 
-    private void addSpare(final UnsafeBuffer memory) {
-        if (spareCount == spares.length) {
-            spares = Arrays.copyOf(spares, Math.max(CHUNK_LENGTH / pageLength, spareCount * 2));
-        }
-        spares[spareCount] = memory;
-        spareCount++;
+    private void takeFrame(final int id) {
+        frames[id] = pool.take(pageLength);
+        table.set(id, pool.memory(frames[id], pageLength));
     }
 
-    private StateMemory newChunk() {
-        try {
-            return new StateMemory(CHUNK_LENGTH);
-        } catch (final OutOfMemoryError cause) {
-            final OutOfMemoryError error = new OutOfMemoryError("no off-heap memory left for the store: reservedBytes="
-                    + reservedBytes() + ", chunkBytes=" + CHUNK_LENGTH
-                    + "; make more memory available on this machine");
-            error.initCause(cause);
-            throw error;
+    /** Leaves the frame of a page to the snapshot. Returns false if no snapshot needs that frame. */
+    private boolean tryRetire(final int id) {
+        takeBack();
+        if (frozen == null || frozen.isApart(id)) {
+            return false;
         }
+        frozen.setApart(id);
+        retired.pushInt(frames[id]);
+        return true;
     }
 
-    /**
-     * Frees all memory. If a snapshot is still open, the memory is freed later, when the reader releases that snapshot. No page may be used
-     * after this call.
-     */
-    @Override
-    public void close() {
+    /** Ends the arena. No page may be used after this call. Returns the snapshot that may still be open, or null. */
+    @Nullable
+    FrozenPages close() {
         table.clear();
-        spares = new UnsafeBuffer[0];
-        spareCount = 0;
         freeHead = NO_PAGE;
         usedPages = 0;
-        frozenPages = 0;
         final FrozenPages pages = frozen;
         frozen = null;
-        if (pages == null || !pages.adopt(chunks)) {
-            chunks.forEach(StateMemory::close);
-        }
-        chunks.clear();
+        return pages;
     }
 }

@@ -270,6 +270,13 @@ public final class RevisionStore implements AutoCloseable {
         history.compact(toRevision);
     }
 
+    /** Raises the revision by {@code count}, at least 1, and forgets all changes. No transaction may be open. */
+    public void skipRevisions(final long count) {
+        revision = Math.addExact(revision, count);
+        history.compact(revision);
+        history.forgetOld(revision, timeMs);
+    }
+
     /** Sets how much history the store keeps. */
     public void limit(final HistoryLimits newLimits) {
         history.limit(newLimits, revision, timeMs);
@@ -319,11 +326,6 @@ public final class RevisionStore implements AutoCloseable {
         return memory.usedBytes();
     }
 
-    /** Returns the allocated memory that neither the contents nor an open snapshot use, in bytes. */
-    public long freeBytes() {
-        return memory.freeBytes();
-    }
-
     /** Returns the length of the history that is kept, in bytes. */
     public long historyBytes() {
         return changes.keptBytes();
@@ -355,7 +357,8 @@ public final class RevisionStore implements AutoCloseable {
         memory.close();
     }
 
-    StorePages memory() {
+    /** Returns the memory of the store. */
+    public StorePages memory() {
         return memory;
     }
 

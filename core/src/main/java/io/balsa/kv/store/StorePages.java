@@ -1,15 +1,24 @@
 package io.balsa.kv.store;
 
+import io.balsa.statemachine.StateMemory;
+import java.util.List;
+
 /**
  * The memory of a store: pages for its trees and its history, and smaller pages that form the chains of large values. All parts of a store
  * share this memory, so one part can reuse the pages that another part frees.
  *
  * <p>Threading: one thread; another one may read {@link FrozenMemory}.
  */
-final class StorePages implements AutoCloseable {
-    private final PageArena pages = new PageArena(PageLayout.PAGE_LENGTH);
-    private final PageArena valuePages = new PageArena(ValueChain.PAGE_LENGTH);
+public final class StorePages implements AutoCloseable {
+    /** Heap for the buffer object of a page, and for its elements in the tables of the store and of a snapshot. */
+    private static final int HEAP_BYTES_PER_PAGE = 64;
+
+    private final FramePool pool = new FramePool();
+    private final PageArena pages = new PageArena(pool, PageLayout.PAGE_LENGTH);
+    private final PageArena valuePages = new PageArena(pool, ValueChain.PAGE_LENGTH);
     private final ValueChain values = new ValueChain(valuePages);
+
+    StorePages() {}
 
     PageArena pages() {
         return pages;
@@ -24,7 +33,7 @@ final class StorePages implements AutoCloseable {
     }
 
     long reservedBytes() {
-        return pages.reservedBytes() + valuePages.reservedBytes();
+        return pool.reservedBytes();
     }
 
     long usedBytes() {
@@ -32,8 +41,21 @@ final class StorePages implements AutoCloseable {
                 + (long) valuePages.usedPages() * ValueChain.PAGE_LENGTH;
     }
 
-    long freeBytes() {
-        return pages.freeBytes() + valuePages.freeBytes();
+    /** Returns the allocated memory that is free for any use, in bytes. */
+    public long freeBytes() {
+        pages.takeBack();
+        valuePages.takeBack();
+        return pool.freeBytes();
+    }
+
+    /** Returns the allocated memory that is free only for large values, in bytes. */
+    public long fragmentBytes() {
+        return pool.fragmentBytes();
+    }
+
+    /** Returns how many more bytes of pages the store can allocate before the objects of all its pages need this much heap. */
+    public long growthWithin(final long heapBytes) {
+        return (heapBytes / HEAP_BYTES_PER_PAGE - pool.bufferCount()) * ValueChain.PAGE_LENGTH;
     }
 
     /** @throws IllegalStateException when the previous snapshot is not closed */
@@ -41,9 +63,14 @@ final class StorePages implements AutoCloseable {
         return new FrozenMemory(pages.freeze(), valuePages.freeze());
     }
 
+    /** Frees all memory. If a snapshot is still open, the memory is freed when that snapshot is closed. */
     @Override
     public void close() {
-        pages.close();
         valuePages.close();
+        final FrozenPages frozen = pages.close();
+        final List<StateMemory> chunks = pool.takeChunks();
+        if (frozen == null || !frozen.adopt(chunks)) {
+            chunks.forEach(StateMemory::close);
+        }
     }
 }

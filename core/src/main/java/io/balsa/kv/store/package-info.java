@@ -20,7 +20,8 @@
  *     TreeBalance     splits and merges of pages
  *     SlottedPage     search, insert, remove within one page
  *     ValueChain      values too large for a leaf
- *     PageArena       allocates pages, identified by number, in large chunks of memory
+ *     PageArena       allocates pages, identified by number
+ *     FramePool       the memory of all pages, in large chunks
  *     FrozenPages     the pages of a snapshot, which the arena copies before it changes them
  *   FrozenTree        a snapshot of the contents, for another thread
  *   TreeCursor        iterates over the entries in order

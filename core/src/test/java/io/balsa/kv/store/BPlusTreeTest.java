@@ -243,7 +243,7 @@ class BPlusTreeTest {
         }
 
         assertThat(tree.size()).isEqualTo(live);
-        assertThat(tree.reservedBytes()).isLessThanOrEqualTo(reservedAfterWarmUp + PageArena.CHUNK_LENGTH);
+        assertThat(tree.reservedBytes()).isLessThanOrEqualTo(reservedAfterWarmUp + FramePool.CHUNK_LENGTH);
         TreeCheck.check(tree);
     }
 

@@ -139,6 +139,9 @@ class FrozenTreeTest {
             for (int i = 0; i < OPERATIONS / 5; i++) {
                 change(model, random, 0);
             }
+            for (int i = 0; i < KEYS; i++) {
+                model.append(("/some/common/prefix/" + i).getBytes(UTF_8), new byte[0]);
+            }
             long afterFirst = 0;
             for (int round = 0; round < 20; round++) {
                 final StoreModel.Frozen frozen = model.freeze();
@@ -153,7 +156,7 @@ class FrozenTreeTest {
             }
 
             assertThat(tree.reservedBytes()).isEqualTo(afterFirst);
-            assertThat(afterFirst).isLessThanOrEqualTo(2 * tree.usedBytes() + 4 * PageArena.CHUNK_LENGTH);
+            assertThat(afterFirst).isLessThanOrEqualTo(2 * tree.usedBytes() + 4 * FramePool.CHUNK_LENGTH);
             model.checkAll();
         }
     }
@@ -173,7 +176,7 @@ class FrozenTreeTest {
                 assertThat(view.size()).isEqualTo(10_000);
             }
 
-            assertThat(tree.reservedBytes()).isLessThanOrEqualTo(before + PageArena.CHUNK_LENGTH);
+            assertThat(tree.reservedBytes()).isLessThanOrEqualTo(before + FramePool.CHUNK_LENGTH);
         }
     }
 
@@ -211,7 +214,7 @@ class FrozenTreeTest {
                 assertThat(view.size()).isEqualTo(1_000);
             }
 
-            assertThat(tree.reservedBytes()).isLessThanOrEqualTo(before + PageArena.CHUNK_LENGTH);
+            assertThat(tree.reservedBytes()).isLessThanOrEqualTo(before + FramePool.CHUNK_LENGTH);
         }
     }
 
