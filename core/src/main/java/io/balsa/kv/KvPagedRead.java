@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -54,6 +55,10 @@ public final class KvPagedRead {
     private boolean isCut = true;
     private boolean mayDefer = true;
     private @Nullable KvSlices slices;
+    /** Flags of {@link KvItemLayout} for all queries. */
+    private int flags;
+
+    private boolean isSortedByCaller;
 
     /** Starts a read at its first record. */
     public KvPagedRead(final KvRead read) {
@@ -94,13 +99,13 @@ public final class KvPagedRead {
             return KvRead.of(KvRange.key(partial.key()))
                     .revision(revision)
                     .valueFrom(valueEnd(partial))
-                    .with(slices == null ? 0 : KvItemLayout.SLICE)
+                    .with(flags)
                     .toQuery(changeCount);
         }
         if (!isCut) {
             return null;
         }
-        final KvRead rest = read.continued(revision, doneCount, lastKey);
+        final KvRead rest = read.continued(revision, doneCount, lastKey).with(flags);
         return slices == null
                 ? rest.with(mayDefer ? KvItemLayout.MAY_DEFER : 0).toQuery(changeCount)
                 : slices.nextQuery(rest, changeCount);
@@ -130,7 +135,7 @@ public final class KvPagedRead {
         } else {
             addSlice(slices, response);
         }
-        while (!isCut && partial == null && !candidates.isEmpty()) {
+        while (!isSortedByCaller && !isCut && partial == null && !candidates.isEmpty()) {
             final KvRecord next = release(candidates.pollFirst());
             append(read.hasValues() ? next : next.with(NONE));
         }
@@ -145,6 +150,30 @@ public final class KvPagedRead {
         records = new ArrayList<>();
         taken.forEach(this::release);
         return taken;
+    }
+
+    /**
+     * Removes and returns the records that still wait to be sorted. A caller that sorts them itself calls this method after each response,
+     * and sends all queries to the same node. The caller sorts these records by {@link #order}, puts them after all those of
+     * {@link #takeRecords}, and applies the read's limit. In a sort by value, they have values even if the read asks only for keys.
+     */
+    public List<KvRecord> takeUnsorted() {
+        isSortedByCaller = true;
+        final List<KvRecord> taken = List.copyOf(candidates);
+        candidates.clear();
+        taken.forEach(this::release);
+        return taken;
+    }
+
+    /** Returns the order of the result. */
+    public Comparator<KvRecord> order() {
+        return read.comparator();
+    }
+
+    /** Makes the read continue after a compaction of its revision, as long as the node still has the changes in memory. */
+    public KvPagedRead evenIfCompacted() {
+        flags = KvItemLayout.WITH_COMPACTED;
+        return this;
     }
 
     /** Returns an estimate of the heap that the records in this object use, in bytes. An incomplete value counts with its full length. */
@@ -199,6 +228,7 @@ public final class KvPagedRead {
         }
         if (page.count() == KvResultLayout.DEFERRED) {
             slices = new KvSlices(count == KvResultLayout.DEFERRED);
+            evenIfCompacted();
         }
         hasMore = page.hasMore();
         isCut = page.isCut();

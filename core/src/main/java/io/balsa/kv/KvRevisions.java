@@ -27,8 +27,7 @@ final class KvRevisions {
     void read(final ResponseWriter response) {
         item.wrap(request.buffer(), request.valueOffset());
         final long changeCount = request.argument();
-        final KvStatus status =
-                changeCount > 0 && item.number() < store.firstRecorded() ? KvStatus.COMPACTED : reads.check(item);
+        final KvStatus status = check(changeCount > 0);
         if (status != KvStatus.OK) {
             reads.answer(response, status);
             return;
@@ -40,6 +39,17 @@ final class KvRevisions {
             reads.run(item, results);
         }
         results.finish(response, true, 1, store.revision());
+    }
+
+    /** @param isInside whether the read also needs the changes of its own revision */
+    private KvStatus check(final boolean isInside) {
+        final long revision = item.number();
+        if (item.has(KvItemLayout.WITH_COMPACTED)
+                && revision <= store.revision()
+                && (isInside ? revision : revision + 1) >= store.firstUnreleased()) {
+            return KvStatus.OK;
+        }
+        return isInside && revision < store.firstRecorded() ? KvStatus.COMPACTED : reads.check(item);
     }
 
     void readChanges(final ResponseWriter response) {
