@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.memory.CallMemory;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,22 @@ interface ApiCall<A> {
      * has set a deadline, the call still ends at that deadline. Only the handler may call this method, and only before the handler returns.
      */
     default void expectLongWait() {}
+
+    /** Returns the memory in which a unary call collects a long answer. The end of the call releases it. */
+    default CallMemory memory() {
+        throw new UnsupportedOperationException("only a unary call of a client can have a long answer");
+    }
+
+    /**
+     * Counts the memory of a request that the listener of a stream keeps for later. While it keeps many, the client cannot send more.
+     * Only {@link Listener#onRequest} may call this method.
+     *
+     * @throws io.grpc.StatusRuntimeException if there is no memory
+     */
+    default void holdRequests(final int bytes) {}
+
+    /** Stops counting bytes of {@link #holdRequests}. The end of the call does that, too. */
+    default void releaseRequests(final int bytes) {}
 
     /** Sends an answer. Ignored after the end of the call. */
     void send(A answer);

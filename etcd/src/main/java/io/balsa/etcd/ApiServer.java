@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.etcd.grpc.GrpcServer;
+import io.balsa.etcd.memory.MessageMemory;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -13,8 +14,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -44,9 +43,11 @@ final class ApiServer implements AutoCloseable {
      */
     private static final int HEAP_PARTS = 6;
 
+    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
     private static final int CLOSE_TIMEOUT_S = 5;
 
     private final EventLoopGroup workers;
+    private final MessageMemory memory;
     private final GrpcServer grpc;
     private final Channel listener;
     private final int port;
@@ -72,13 +73,10 @@ final class ApiServer implements AutoCloseable {
         final int maxMessageBytes = settings.maxRequestBytes() + OVERHEAD_BYTES;
         final long roomBytes =
                 Math.max(2L * maxMessageBytes, Runtime.getRuntime().maxMemory() / HEAP_PARTS);
-        grpc = new GrpcServer(maxMessageBytes, roomBytes, new GrpcCalls(methods)::start);
+        memory = new MessageMemory(roomBytes);
+        grpc = new GrpcServer(maxMessageBytes, memory, new GrpcCalls(methods)::start);
         final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
-        final Supplier<HttpDetector> detectors = () -> new HttpDetector(grpc::serve, channel -> channel.pipeline()
-                .addLast(
-                        new HttpServerCodec(),
-                        new HttpObjectAggregator(maxMessageBytes),
-                        new HttpCalls(methodsByPath, pages)));
+        final Supplier<HttpDetector> detectors = () -> new HttpDetector(grpc::serve, channel -> HttpCalls.serve(channel, maxMessageBytes, memory, methodsByPath, pages));
         final ChannelFuture bound = new ServerBootstrap()
                 .group(workers)
                 .channel(NioServerSocketChannel.class)
@@ -93,7 +91,31 @@ final class ApiServer implements AutoCloseable {
         }
         listener = bound.channel();
         port = ((InetSocketAddress) listener.localAddress()).getPort();
-        final Future<?> unused = workers.scheduleWithFixedDelay(grpc::sweep, 1, 1, TimeUnit.SECONDS);
+        final Future<?> unused = workers.scheduleWithFixedDelay(logging(this::sweep), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Makes a periodic task log its failures. A timer would discard the exception, and never run the task again. */
+    static Runnable logging(final Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (final RuntimeException | Error e) {
+                LOGGER.log(System.Logger.Level.WARNING, "a periodic task of the gateway fails, and will run again", e);
+            }
+        };
+    }
+
+    private void sweep() {
+        if (!memory.startSweep()) {
+            return;
+        }
+        grpc.sweep();
+        for (final Channel channel : connections) {
+            final HttpCalls http = channel.pipeline().get(HttpCalls.class);
+            if (http != null) {
+                http.requestSweep();
+            }
+        }
     }
 
     /** Returns the port on which the server listens. */
@@ -101,18 +123,33 @@ final class ApiServer implements AutoCloseable {
         return port;
     }
 
-    /** Closes the port and all connections. */
+    /** Closes the port, lets the accepted calls finish, and closes all connections. */
     @Override
     public void close() {
+        close(GrpcServer.STOP_TIMEOUT_MS);
+    }
+
+    /** @param timeoutMs how long to wait for accepted calls */
+    void close(final long timeoutMs) {
         if (workers.isShuttingDown()) {
             return;
         }
         // Close the channels first. A Netty thread that is busy when it is told to stop may end without closing its
         // channels.
         listener.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
-        grpc.stop();
+        connections.forEach(channel -> HttpCalls.execute(channel, () -> stop(channel)));
+        connections.newCloseFuture().awaitUninterruptibly(timeoutMs);
         connections.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
         stopWorkers();
+    }
+
+    private static void stop(final Channel channel) {
+        final HttpCalls http = channel.pipeline().get(HttpCalls.class);
+        if (http != null) {
+            http.stop();
+        } else if (!GrpcServer.tryStop(channel)) {
+            final var unused = channel.close();
+        }
     }
 
     private void stopWorkers() {
@@ -134,6 +171,11 @@ final class ApiServer implements AutoCloseable {
         @Override
         protected void initChannel(final Channel channel) {
             all.add(channel);
+            if (!channel.parent().isOpen()) {
+                // The server is stopping, and may have missed this connection.
+                final var unused = channel.close();
+                return;
+            }
             if (tls != null) {
                 channel.pipeline().addLast(tls.context().newHandler(channel.alloc()));
             }

@@ -1,10 +1,10 @@
 package io.balsa.etcd;
 
 import io.balsa.etcd.grpc.GrpcStream;
+import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.InvalidMessageException;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
@@ -35,20 +35,17 @@ final class GrpcCalls {
     }
 
     /** Connects a stream with the handler of its method. */
-    private static final class GrpcCall<Q extends Record, A extends Record> implements GrpcStream.Listener, ApiCall<A> {
+    private static final class GrpcCall<Q extends Record, A extends Record> extends ServedCall<A> implements GrpcStream.Listener {
         private final GrpcStream stream;
         private final ApiMethod<Q, A> method;
         private final ApiCall.Listener<Q> listener;
         private boolean hasRequest;
-        private boolean isReadOnly;
-
-        /** The answer of a unary call. It is sent together with the end of the call. */
-        private byte @Nullable [] answer;
 
         GrpcCall(final GrpcStream stream, final ApiMethod<Q, A> method) {
+            super(method, stream.memory());
             this.stream = stream;
             this.method = method;
-            if (method.kind() != MethodDescriptor.MethodType.UNARY) {
+            if (!isUnary()) {
                 stream.expectLongWait();
             }
             listener = method.handler().apply(this);
@@ -79,6 +76,7 @@ final class GrpcCalls {
 
         @Override
         public void onCancel() {
+            release();
             listener.onCancel();
         }
 
@@ -100,8 +98,13 @@ final class GrpcCalls {
         }
 
         @Override
-        public void markReadOnly() {
-            isReadOnly = true;
+        public void holdRequests(final int bytes) {
+            stream.holdRequests(bytes);
+        }
+
+        @Override
+        public void releaseRequests(final int bytes) {
+            stream.releaseRequests(bytes);
         }
 
         @Override
@@ -110,24 +113,33 @@ final class GrpcCalls {
         }
 
         @Override
-        public void send(final A message) {
-            final byte[] bytes = BinaryWriter.toBytes(method.answerType(), message);
-            if (method.kind() == MethodDescriptor.MethodType.UNARY) {
-                answer = bytes;
-            } else {
-                stream.send(bytes);
-            }
+        byte[] encode(final A message) {
+            return BinaryWriter.toBytes(method.answerType(), message);
         }
 
         @Override
-        public void end(final Status status) {
-            final byte[] only = answer;
-            answer = null;
-            if (only != null && isReadOnly && !stream.hasRoomForUnary(only.length)) {
-                stream.end(null, EtcdError.TOO_MANY_REQUESTS.status());
-            } else {
-                stream.end(only, status);
-            }
+        void encode(final A message, final Spool target) {
+            BinaryWriter.write(method.answerType(), message, target);
+        }
+
+        @Override
+        void write(final byte[] message) {
+            stream.send(message);
+        }
+
+        @Override
+        void finish(final byte @Nullable [] message, final Status status) {
+            stream.end(message, status);
+        }
+
+        @Override
+        void finish(final Spool message) {
+            stream.end(message);
+        }
+
+        @Override
+        void interrupt(final Status status) {
+            stream.interrupt(status);
         }
 
         @Override

@@ -1,36 +1,37 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.grpc.GrpcServer;
+import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,20 +41,55 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the event loop of the connection; answers come from any thread.
  */
 final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+
     /** Maximum number of requests that wait for the answer of an earlier request. */
-    private static final int MAX_WAITING = 16;
+    private static final int MAX_WAITING = 128;
 
     private final Map<String, ApiMethod<?, ?>> methods;
     private final Map<String, Supplier<HttpPage>> pages;
-    /** The running call. There is at most one, because answers must have the order of their requests. */
-    private @Nullable HttpCall<?, ?> running;
-    /** Requests that arrived while an earlier call was still running. */
+    private final Channel channel;
+    private final MessageMemory memory;
+    private final HttpBodies bodies;
+    private final HttpAnswers answers;
+    private final AtomicBoolean isSweepRequested = new AtomicBoolean();
+
+    /** Requests that wait until the earlier ones are answered, because answers must have the order of their requests. */
     private final Deque<FullHttpRequest> waiting = new ArrayDeque<>();
 
-    /** Creates the handler of one connection. */
-    HttpCalls(final Map<String, ApiMethod<?, ?>> methods, final Map<String, Supplier<HttpPage>> pages) {
+    private @Nullable HttpCall<?, ?> running;
+
+    /** Length of the current request, as long as it is counted. */
+    private int requestBytes;
+
+    /** Whether the response to the current request is not completely sent yet. */
+    private boolean isBusy;
+
+    private boolean keepsAlive = true;
+
+    private HttpCalls(
+            final Channel channel,
+            final int maxBodyBytes,
+            final MessageMemory memory,
+            final Map<String, ApiMethod<?, ?>> methods,
+            final Map<String, Supplier<HttpPage>> pages) {
+        this.channel = channel;
+        this.memory = memory;
         this.methods = methods;
         this.pages = pages;
+        bodies = new HttpBodies(memory.requests(), maxBodyBytes);
+        answers = new HttpAnswers(channel, memory, this::onReady, sent -> execute(channel, () -> onSent(sent.isSuccess())));
+    }
+
+    /** Prepares the pipeline of a connection. */
+    static void serve(
+            final Channel channel,
+            final int maxBodyBytes,
+            final MessageMemory memory,
+            final Map<String, ApiMethod<?, ?>> methods,
+            final Map<String, Supplier<HttpPage>> pages) {
+        final HttpCalls calls = new HttpCalls(channel, maxBodyBytes, memory, methods, pages);
+        channel.pipeline().addLast(new HttpServerCodec(), calls.bodies, new HttpObjectAggregator(maxBodyBytes), calls);
     }
 
     /** Returns the methods by their paths. */
@@ -65,137 +101,200 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         return paths;
     }
 
-    @Override
-    protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
-        if (running == null) {
-            answer(context, request);
-        } else if (waiting.size() < MAX_WAITING) {
-            waiting.add(request.retain());
-        } else {
-            close(context);
+    /** Runs a task on the event loop, after all earlier tasks. A failure closes the connection. */
+    static void execute(final Channel channel, final Runnable task) {
+        try {
+            channel.eventLoop().execute(() -> {
+                try {
+                    task.run();
+                } catch (final RuntimeException | Error e) {
+                    abort(channel, e);
+                }
+            });
+        } catch (final RejectedExecutionException e) {
+            LOGGER.log(System.Logger.Level.DEBUG, "an answer is discarded, because the server has stopped");
         }
     }
 
-    private void answer(final ChannelHandlerContext context, final FullHttpRequest request) {
-        final String path = new QueryStringDecoder(request.uri()).path();
-        final boolean keepsAlive = HttpUtil.isKeepAlive(request);
+    /** Closes a connection after a failure. Logs a warning, unless the client or the network has caused the failure. */
+    static void abort(final Channel channel, final Throwable cause) {
+        final var unused = channel.close();
+        final boolean isUsual = cause instanceof IOException || cause instanceof CodecException;
+        LOGGER.log(isUsual ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING, "a connection fails", cause);
+    }
+
+    /** Closes the connection after the current response. Waiting requests are not executed. */
+    void stop() {
+        keepsAlive = false;
+        final HttpCall<?, ?> call = running;
+        if (!isBusy) {
+            close();
+        } else if (call != null && call.isLongWaitExpected) {
+            final var unused = channel.eventLoop()
+                    .schedule(() -> call.interrupt(EtcdError.STOPPED.status()), GrpcServer.LONG_WAIT_GRACE_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Closes the connection if its client has stalled. Any thread may call this method. Sweeps do not queue up behind a busy thread. */
+    void requestSweep() {
+        if (isSweepRequested.compareAndSet(false, true)) {
+            execute(channel, this::sweep);
+        }
+    }
+
+    private void sweep() {
+        isSweepRequested.set(false);
+        final boolean waitsLong = running != null && running.isLongWaitExpected;
+        if (waitsLong) {
+            releaseRequest();
+        }
+        if (bodies.sweep() || answers.sweep() || (waitsLong && !waiting.isEmpty() && memory.requests().isScarce())) {
+            close();
+        } else {
+            onReady();
+        }
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
+        if (!keepsAlive || waiting.size() == MAX_WAITING) {
+            stop();
+            return;
+        }
+        memory.requests().add(request.content().readableBytes());
+        waiting.add(request.retain());
+        answerNext();
+    }
+
+    private void answerNext() {
+        if (isBusy || waiting.isEmpty()) {
+            return;
+        }
+        final FullHttpRequest request = waiting.remove();
+        isBusy = true;
+        requestBytes = request.content().readableBytes();
+        keepsAlive = HttpUtil.isKeepAlive(request);
+        try {
+            answer(request);
+        } finally {
+            request.release();
+        }
+    }
+
+    private void answer(final FullHttpRequest request) {
+        final String path = path(request);
         final Supplier<HttpPage> page = pages.get(path);
         final ApiMethod<?, ?> method = methods.get(path);
-        if (!request.decoderResult().isSuccess()) {
-            write(context, false, HttpPage.text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
+        if (request.decoderResult().cause() instanceof StatusRuntimeException refusal) {
+            respond(HttpPage.error(refusal.getStatus()));
+        } else if (!request.decoderResult().isSuccess() || path.isEmpty()) {
+            keepsAlive = false;
+            respond(HttpPage.text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
         } else if (page != null) {
             final boolean isRead =
                     request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-            write(
-                    context,
-                    keepsAlive,
-                    isRead ? page.get() : HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
+            respond(isRead ? page.get() : HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
         } else if (method == null) {
-            write(context, keepsAlive, HttpPage.text(HttpResponseStatus.NOT_FOUND, "404 page not found"));
+            respond(HttpPage.text(HttpResponseStatus.NOT_FOUND, "404 page not found"));
         } else if (!request.method().equals(HttpMethod.POST)) {
-            write(context, keepsAlive, HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
+            respond(HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
         } else {
-            call(context, request, keepsAlive, method);
+            call(request, method);
         }
     }
 
-    private <Q extends Record, A extends Record> void call(
-            final ChannelHandlerContext context,
-            final FullHttpRequest request,
-            final boolean keepsAlive,
-            final ApiMethod<Q, A> method) {
-        final Q message;
+    /** Returns the path of a request, or an empty string if it is malformed. */
+    private static String path(final FullHttpRequest request) {
         try {
-            message = JsonReader.read(method.requestType(), ByteBufUtil.getBytes(request.content()));
-        } catch (final InvalidMessageException e) {
-            write(context, keepsAlive, HttpPage.error(Status.INVALID_ARGUMENT.withDescription(e.getMessage())));
-            return;
+            return new QueryStringDecoder(request.uri()).path();
+        } catch (final IllegalArgumentException e) {
+            return "";
         }
+    }
+
+    private <Q extends Record, A extends Record> void call(final FullHttpRequest request, final ApiMethod<Q, A> method) {
+        final Q message;
         final HttpCall<Q, A> call;
         try {
-            call = new HttpCall<>(context, method, keepsAlive, request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            message = JsonReader.read(method.requestType(), ByteBufUtil.getBytes(request.content()));
+            call = new HttpCall<>(method, request.headers());
+        } catch (final InvalidMessageException e) {
+            respond(HttpPage.error(Status.INVALID_ARGUMENT.withDescription(e.getMessage())));
+            return;
         } catch (final StatusRuntimeException e) {
-            write(context, keepsAlive, HttpPage.error(e.getStatus()));
+            respond(HttpPage.error(e.getStatus()));
             return;
         }
         running = call;
         call.start(message);
     }
 
-    @Override
-    public void channelInactive(final ChannelHandlerContext context) {
-        waiting.forEach(FullHttpRequest::release);
-        waiting.clear();
-        final HttpCall<?, ?> call = running;
-        if (call != null) {
-            running = null;
-            call.cancel();
+    private void respond(final HttpPage page) {
+        answers.start(page.status(), page.contentType(), page.content().length, keepsAlive);
+        answers.add(answers.counted(page.content(), memory.unaryAnswers()));
+        answers.end();
+    }
+
+    private void onReady() {
+        if (running != null) {
+            running.tellIfReady();
         }
     }
 
+    private void onSent(final boolean isSuccess) {
+        isBusy = false;
+        releaseRequest();
+        if (isSuccess && keepsAlive) {
+            answerNext();
+        } else {
+            close();
+        }
+    }
+
+    private void releaseRequest() {
+        memory.requests().add(-requestBytes);
+        requestBytes = 0;
+    }
+
     @Override
-    public void channelWritabilityChanged(final ChannelHandlerContext context) {
-        final HttpCall<?, ?> call = running;
-        if (call != null && context.channel().isWritable()) {
-            call.ready();
+    public void channelInactive(final ChannelHandlerContext context) {
+        keepsAlive = false;
+        for (final FullHttpRequest request : waiting) {
+            memory.requests().add(-request.content().readableBytes());
+            request.release();
+        }
+        waiting.clear();
+        releaseRequest();
+        answers.release();
+        if (running != null) {
+            running.cancel();
         }
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        close(context);
+        abort(channel, cause);
     }
 
-    /** Closes the connection after all pending writes are sent. */
-    private static void close(final ChannelHandlerContext context) {
-        context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    /** Starts the next waiting request, after the running call has ended. */
-    private void answerNext(final ChannelHandlerContext context) {
-        running = null;
-        while (running == null && !waiting.isEmpty()) {
-            final FullHttpRequest next = waiting.remove();
-            try {
-                answer(context, next);
-            } finally {
-                next.release();
-            }
-        }
-    }
-
-    private static void write(final ChannelHandlerContext context, final boolean keepsAlive, final HttpPage page) {
-        final FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, page.status(), Unpooled.wrappedBuffer(page.content()));
-        response.headers().set(HttpHeaderNames.CONTENT_TYPE, page.contentType());
-        HttpUtil.setContentLength(response, page.content().length);
-        HttpUtil.setKeepAlive(response, keepsAlive);
-        context.writeAndFlush(response)
-                .addListener(keepsAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
+    private void close() {
+        final var unused = channel.close();
     }
 
     /** Connects a request with the handler of its method. A method with many answers sends one answer per line. */
-    private final class HttpCall<Q extends Record, A extends Record> implements ApiCall<A> {
-        private final ChannelHandlerContext context;
+    private final class HttpCall<Q extends Record, A extends Record> extends ServedCall<A> {
         private final ApiMethod<Q, A> method;
-        private final boolean isStream;
-        private final boolean keepsAlive;
-        private final @Nullable String token;
+        private final HttpHeaders headers;
         private final ApiCall.Listener<Q> listener;
-        private byte @Nullable [] answer;
+        private boolean isLongWaitExpected;
         private boolean hasHeader;
-        private boolean hasEnded;
+        private volatile boolean isCancelled;
+        private volatile boolean isReadyAwaited;
 
-        HttpCall(
-                final ChannelHandlerContext context,
-                final ApiMethod<Q, A> method,
-                final boolean keepsAlive,
-                final @Nullable String token) {
-            this.context = context;
+        HttpCall(final ApiMethod<Q, A> method, final HttpHeaders headers) {
+            super(method, memory);
             this.method = method;
-            isStream = method.kind() != MethodDescriptor.MethodType.UNARY;
-            this.keepsAlive = keepsAlive;
-            this.token = token;
+            this.headers = headers;
+            isLongWaitExpected = !isUnary();
             listener = method.handler().apply(this);
         }
 
@@ -203,92 +302,138 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             try {
                 listener.onRequest(request);
                 listener.onLastRequest();
-            } catch (final StatusRuntimeException e) {
-                end(e.getStatus());
-                cancel();
+            } catch (final RuntimeException e) {
+                interrupt(reported(EtcdError.statusOf(e)));
             }
         }
 
         void cancel() {
+            running = null;
+            isCancelled = true;
+            release();
             listener.onCancel();
         }
 
-        void ready() {
-            listener.onReady();
+        void tellIfReady() {
+            if (isReadyAwaited && answers.isReady()) {
+                isReadyAwaited = false;
+                listener.onReady();
+            }
         }
 
         @Override
         public @Nullable String token() {
-            return token;
+            final String token = headers.get("Grpc-Metadata-Token");
+            return token == null ? headers.get(HttpHeaderNames.AUTHORIZATION) : token;
         }
 
         @Override
         public boolean needsLeader() {
-            return false;
+            return headers.contains("Grpc-Metadata-hasleader", "true", false);
         }
 
         @Override
-        public void send(final A message) {
-            if (hasEnded) {
-                return;
-            }
-            final byte[] json = JsonWriter.write(method.answerType(), message);
-            if (isStream) {
-                sendLine("{\"result\":", json);
-            } else {
-                answer = json;
-            }
+        public void expectLongWait() {
+            isLongWaitExpected = true;
         }
 
-        private void sendLine(final String start, final byte[] json) {
+        @Override
+        byte[] encode(final A message) {
+            return JsonWriter.write(method.answerType(), message);
+        }
+
+        @Override
+        void encode(final A message, final Spool target) {
+            JsonWriter.write(method.answerType(), message, target);
+        }
+
+        @Override
+        void write(final byte[] message) {
+            final HttpAnswers.Part line = line("{\"result\":", message);
+            ifRunning(() -> {
+                startStream();
+                answers.add(line);
+            }, () -> answers.discard(line));
+        }
+
+        @Override
+        void finish(final byte @Nullable [] message, final Status status) {
+            if (message == null) {
+                ifRunning(() -> endWith(status), () -> {});
+                return;
+            }
+            final HttpAnswers.Part body = answers.counted(message, memory.unaryAnswers());
+            ifRunning(() -> {
+                startAnswer(message.length);
+                answers.add(body);
+                answers.end();
+            }, () -> answers.discard(body));
+        }
+
+        @Override
+        void finish(final Spool message) {
+            ifRunning(() -> {
+                startAnswer(message.lengthBytes());
+                answers.end(message);
+            }, message::release);
+        }
+
+        @Override
+        void interrupt(final Status status) {
+            ifRunning(() -> {
+                endWith(status);
+                cancel();
+            }, () -> {});
+        }
+
+        private void ifRunning(final Runnable task, final Runnable otherwise) {
+            execute(channel, () -> (running == this ? task : otherwise).run());
+        }
+
+        private void startAnswer(final int lengthBytes) {
+            running = null;
+            answers.start(HttpResponseStatus.OK, HttpPage.JSON, lengthBytes, keepsAlive);
+        }
+
+        private void startStream() {
             if (!hasHeader) {
                 hasHeader = true;
-                final HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-                response.headers()
-                        .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-                        .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
-                context.write(response).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+                answers.start(HttpResponseStatus.OK, HttpPage.JSON, HttpAnswers.CHUNKED, true);
             }
-            final ByteBuf line = Unpooled.wrappedBuffer(HttpPage.utf8(start), json, HttpPage.utf8("}\n"));
-            context.writeAndFlush(new DefaultHttpContent(line)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
         }
 
-        @Override
-        public void end(final Status status) {
-            if (hasEnded) {
+        private HttpAnswers.Part line(final String start, final byte[] json) {
+            final ByteBuffer line = ByteBuffer.allocate(start.length() + json.length + 2);
+            line.put(HttpPage.utf8(start)).put(json).put(HttpPage.utf8("}\n"));
+            return answers.counted(line.array(), memory.streamAnswers());
+        }
+
+        private void endWith(final Status status) {
+            running = null;
+            if (isUnary() || !(hasHeader || status.isOk())) {
+                respond(HttpPage.error(status));
                 return;
             }
-            hasEnded = true;
-            final byte[] json = answer;
-            if (isStream && (hasHeader || status.isOk())) {
-                endStream(status);
-            } else {
-                write(
-                        context,
-                        keepsAlive,
-                        status.isOk() && json != null
-                                ? new HttpPage(HttpResponseStatus.OK, HttpPage.JSON, json)
-                                : HttpPage.error(status));
-            }
-            context.executor().execute(() -> answerNext(context));
-        }
-
-        private void endStream(final Status status) {
+            startStream();
             if (!status.isOk()) {
-                sendLine("{\"error\":", HttpPage.error(status).content());
+                answers.add(line("{\"error\":", HttpPage.error(status).content()));
             }
-            context.writeAndFlush(new DefaultLastHttpContent())
-                    .addListener(keepsAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
+            answers.end();
         }
 
         @Override
         public boolean isCancelled() {
-            return !context.channel().isActive();
+            return isCancelled;
         }
 
         @Override
         public boolean isReady(final long bytes) {
-            return context.channel().isWritable();
+            if (!answers.isReady()) {
+                isReadyAwaited = true;
+                // Check again: the event loop may have sent everything before isReadyAwaited was set.
+                return !isCancelled && answers.isReady();
+            }
+            return !isCancelled;
         }
     }
 }

@@ -63,7 +63,7 @@ final class HttpDetector extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        close(context);
+        HttpCalls.abort(context.channel(), cause);
     }
 
     private static void close(final ChannelHandlerContext context) {

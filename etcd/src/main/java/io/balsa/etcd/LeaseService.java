@@ -19,12 +19,10 @@ import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvStatus;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** The service {@code etcdserverpb.Lease}. */
 final class LeaseService {
@@ -66,7 +64,7 @@ final class LeaseService {
                         PATH + "keepalive",
                         LeaseKeepAliveRequest.class,
                         LeaseKeepAliveResponse.class,
-                        KeepAlive::new),
+                        call -> new Renewals(call, store.as(call.token()), headers::at)),
                 ApiMethod.unary(
                                 NAME + "LeaseTimeToLive",
                                 PATH + "timetolive",
@@ -153,34 +151,5 @@ final class LeaseService {
 
     private ResponseHeader header(final byte[] response) {
         return headers.at(KvResponses.revision(response));
-    }
-
-    /** Renews leases for a client. The answers are in the same order as the requests. */
-    private final class KeepAlive implements ApiCall.Listener<LeaseKeepAliveRequest> {
-        private final ApiCall<LeaseKeepAliveResponse> call;
-        private CompletionStage<?> last = CompletableFuture.completedFuture(null);
-
-        KeepAlive(final ApiCall<LeaseKeepAliveResponse> call) {
-            this.call = call;
-        }
-
-        @Override
-        public void onRequest(final LeaseKeepAliveRequest request) {
-            last = last.thenCombine(
-                    store.as(call.token()).command(KvLeaseLayout.renew(request.id())), (before, response) -> {
-                        final long ttlMs = KvLeaseLayout.renewed(response)[0];
-                        call.send(new LeaseKeepAliveResponse(header(response), request.id(), ttlMs / MS_PER_S));
-                        return response;
-                    });
-            last.exceptionally(failure -> {
-                call.end(EtcdError.statusOf(failure));
-                return null;
-            });
-        }
-
-        @Override
-        public void onLastRequest() {
-            last.thenRun(() -> call.end(Status.OK));
-        }
     }
 }

@@ -43,7 +43,7 @@ final class ApiServerTest {
                     client.open(1, "KV/Range");
                     assertThat(client.result()).startsWith("12 unknown method");
                 } finally {
-                    server.close();
+                    server.close(0);
                 }
 
                 assertThat(silent.getInputStream().read()).isEqualTo(-1);

@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -40,9 +41,16 @@ final class GrpcConnection extends ByteToMessageDecoder {
      */
     static final int WINDOW_BYTES = 4 << 20;
 
+    static final int MAX_STREAMS = 1 << 15;
+
+    /**
+     * After its last call, a stopping connection gives the client this time to close first. If a frame arrives at a closed socket, the
+     * kernel resets the connection and discards the answers that are still on their way.
+     */
+    private static final long LINGER_MS = 500;
+
     private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
-    private static final int MAX_STREAMS = 1 << 15;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
@@ -62,6 +70,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     final FrameWriter frames;
     final SendScheduler scheduler;
+    final FloodGuard floods;
     private final GrpcServer server;
     private final Channel channel;
     private final DefaultHttp2FrameReader reader =
@@ -72,6 +81,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private int lastStreamId;
     private int receivedBytes;
     private volatile int initialWindowBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private int lastAcceptedId;
+    private boolean isStopping;
     private boolean hasEnded;
 
     GrpcConnection(final GrpcServer server, final Channel channel) {
@@ -79,6 +90,11 @@ final class GrpcConnection extends ByteToMessageDecoder {
         this.channel = channel;
         frames = new FrameWriter(channel);
         scheduler = new SendScheduler(channel, frames);
+        floods = new FloodGuard(channel.eventLoop().ticker());
+    }
+
+    long nanoTime() {
+        return channel.eventLoop().ticker().nanoTime();
     }
 
     /** Runs a task on the thread of the connection, after all earlier tasks. */
@@ -141,6 +157,34 @@ final class GrpcConnection extends ByteToMessageDecoder {
     void remove(final GrpcStream stream) {
         streams.remove(stream.id);
         scheduler.remove(stream);
+        closeIfDone();
+    }
+
+    /** Rejects further calls, and closes the connection when the accepted calls have ended, or after a timeout. */
+    void stop(final Http2Error reason) {
+        if (isStopping || hasEnded) {
+            return;
+        }
+        isStopping = true;
+        frames.goAway(lastAcceptedId, reason);
+        frames.flush();
+        after(GrpcServer.LONG_WAIT_GRACE_MS, () -> List.copyOf(streams.values()).forEach(GrpcStream::endLongWait));
+        after(GrpcServer.STOP_TIMEOUT_MS, this::close);
+        closeIfDone();
+    }
+
+    private void closeIfDone() {
+        if (isStopping && streams.isEmpty()) {
+            after(LINGER_MS, this::close);
+        }
+    }
+
+    private void after(final long delayMs, final Runnable task) {
+        final Future<?> unused = schedule(task, TimeUnit.MILLISECONDS.toNanos(delayMs));
+    }
+
+    private void close() {
+        final var unused = channel.close();
     }
 
     @Override
@@ -162,8 +206,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
         try {
             reader.readFrame(context, in, listener);
             frames.flush();
-            if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+            if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES || floods.isOverrun()) {
                 end(Http2Error.ENHANCE_YOUR_CALM);
+            } else if (floods.isFlooded()) {
+                stop(Http2Error.ENHANCE_YOUR_CALM);
             }
         } catch (final Http2Exception e) {
             LOGGER.log(System.Logger.Level.DEBUG, "a client has violated the protocol", e);
@@ -179,15 +225,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     }
 
     @Override
-    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
-        if (event == GrpcServer.STOP) {
-            end(Http2Error.NO_ERROR);
-        }
-    }
-
-    @Override
     public void channelInactive(final ChannelHandlerContext context) {
-        List.copyOf(streams.values()).forEach(GrpcStream::cancel);
+        List.copyOf(streams.values()).forEach(stream -> run(stream::cancel));
         hasEnded = true;
         reader.close();
         frames.flush();
@@ -206,10 +245,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private void end(final Http2Error error) {
         hasEnded = true;
         try {
-            frames.goAway(lastStreamId, error);
+            frames.goAway(lastAcceptedId, error);
             frames.flush();
         } finally {
-            final var unused = channel.close();
+            close();
         }
     }
 
@@ -223,14 +262,18 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     private void open(final int id, final Http2Headers headers) {
         lastStreamId = id;
+        if (isStopping || floods.isFlooded() || streams.size() >= MAX_STREAMS) {
+            floods.onProvokedReset();
+            frames.reset(id, Http2Error.REFUSED_STREAM);
+            return;
+        }
+        lastAcceptedId = id;
         final CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         if (type == null || !AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length())) {
             frames.notGrpc(id);
         } else if (length(headers) > MAX_HEADER_BYTES) {
             final String text = "the headers are too long: bytes=" + length(headers) + ", limit=" + MAX_HEADER_BYTES;
             frames.end(id, false, Status.RESOURCE_EXHAUSTED.withDescription(text));
-        } else if (streams.size() >= MAX_STREAMS) {
-            frames.reset(id, Http2Error.REFUSED_STREAM);
         } else {
             final GrpcStream stream = new GrpcStream(id, headers, this, server);
             streams.put(id, stream);
@@ -258,6 +301,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
                 throws Http2Exception {
             if (id > lastStreamId && id % 2 == 1) {
                 open(id, headers);
+            } else {
+                floods.onIdleFrame();
             }
             final GrpcStream stream = stream(id);
             if (stream != null && isLast) {
@@ -287,6 +332,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
                 final int padding,
                 final boolean isLast)
                 throws Http2Exception {
+            if (!data.isReadable() && !isLast) {
+                floods.onIdleFrame();
+            }
             final int frameBytes = data.readableBytes() + padding;
             receivedBytes += frameBytes;
             if (receivedBytes >= WINDOW_BYTES / 2) {
@@ -306,7 +354,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
             // never opened it.
             final GrpcStream stream = streams.get(id);
             if (stream != null) {
-                stream.cancel();
+                stream.onReset();
+            } else {
+                floods.onLateReset();
             }
         }
 
@@ -325,6 +375,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
         @Override
         public void onSettingsRead(final ChannelHandlerContext context, final Http2Settings settings) {
+            floods.onIdleFrame();
             frames.acknowledge(settings);
             final Integer window = settings.initialWindowSize();
             if (window != null) {
@@ -335,7 +386,33 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
         @Override
         public void onPingRead(final ChannelHandlerContext context, final long data) {
+            floods.onIdleFrame();
             frames.answerPing(data);
+        }
+
+        @Override
+        public void onPingAckRead(final ChannelHandlerContext context, final long data) {
+            floods.onIdleFrame();
+        }
+
+        @Override
+        public void onSettingsAckRead(final ChannelHandlerContext context) {
+            floods.onIdleFrame();
+        }
+
+        @Override
+        public void onPriorityRead(final ChannelHandlerContext context, final int id, final int dependency, final short weight, final boolean isExclusive) {
+            floods.onIdleFrame();
+        }
+
+        @Override
+        public void onGoAwayRead(final ChannelHandlerContext context, final int lastId, final long error, final ByteBuf text) {
+            floods.onIdleFrame();
+        }
+
+        @Override
+        public void onUnknownFrame(final ChannelHandlerContext context, final byte type, final int id, final Http2Flags flags, final ByteBuf payload) {
+            floods.onIdleFrame();
         }
 
         @Override

@@ -1,10 +1,11 @@
 package io.balsa.etcd.grpc;
 
+import io.balsa.etcd.memory.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -17,21 +18,14 @@ import java.util.function.Function;
  * <p>Threading: any thread.
  */
 public final class GrpcServer {
-    /** Netty user event that tells a connection to close. */
-    static final Object STOP = new Object();
+    /** A stopping connection waits this long for its running calls. */
+    public static final long STOP_TIMEOUT_MS = 5000;
 
-    private static final int STOP_TIMEOUT_S = 1;
+    /** A stopping connection waits only this long for streams, and for calls that may wait without limit. */
+    public static final long LONG_WAIT_GRACE_MS = 500;
 
     final int maxMessageBytes;
-    final MessageRoom requests;
-    final MessageRoom answers;
-
-    /**
-     * Answers to unary calls have their own memory limit, because they cannot wait for memory. With a shared limit, they could leave no
-     * memory for the streams.
-     */
-    final MessageRoom unaryAnswers;
-
+    final MessageMemory memory;
     final Function<GrpcStream, GrpcStream.Listener> calls;
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
@@ -44,10 +38,14 @@ public final class GrpcServer {
      */
     public GrpcServer(
             final int maxMessageBytes, final long roomBytes, final Function<GrpcStream, GrpcStream.Listener> calls) {
+        this(maxMessageBytes, new MessageMemory(roomBytes), calls);
+    }
+
+    /** Creates a server that shares its memory limits with another protocol. */
+    public GrpcServer(
+            final int maxMessageBytes, final MessageMemory memory, final Function<GrpcStream, GrpcStream.Listener> calls) {
         this.maxMessageBytes = maxMessageBytes;
-        requests = new MessageRoom(roomBytes);
-        answers = new MessageRoom(roomBytes);
-        unaryAnswers = new MessageRoom(roomBytes);
+        this.memory = memory;
         this.calls = calls;
     }
 
@@ -58,26 +56,29 @@ public final class GrpcServer {
     }
 
     /**
-     * If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call this method about once a second.
+     * If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps.
+     * Call this method whenever {@link MessageMemory#startSweep} asks for it.
      */
     public void sweep() {
-        // Streams may still wait because the memory for answers was full earlier. A sweep wakes them.
-        if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
-            for (final Channel channel : channels) {
-                final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
-                if (connection != null) {
-                    connection.requestSweep();
-                }
+        for (final Channel channel : channels) {
+            final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
+            if (connection != null) {
+                connection.requestSweep();
             }
         }
     }
 
     /**
-     * Closes all connections. The server first tells each client which of its calls have arrived. The client can then repeat its other
-     * calls on another node.
+     * Lets a connection finish its accepted calls, and then close. The client learns which calls were accepted, so it can repeat the others
+     * on another node. Call this method on the thread of the connection.
+     *
+     * @return false if the connection does not use gRPC
      */
-    public void stop() {
-        channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(STOP));
-        channels.newCloseFuture().awaitUninterruptibly(STOP_TIMEOUT_S, TimeUnit.SECONDS);
+    public static boolean tryStop(final Channel channel) {
+        final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
+        if (connection != null) {
+            connection.stop(Http2Error.NO_ERROR);
+        }
+        return connection != null;
     }
 }

@@ -1,5 +1,8 @@
 package io.balsa.etcd.grpc;
 
+import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.etcd.memory.MessageRoom;
+import io.balsa.etcd.memory.Spool;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
@@ -14,17 +17,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of gRPC.
  *
- * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. All other methods run on the thread of the
- * connection. Answers are sent in the order in which they were passed to the stream. Ownership: the stream keeps the bytes of an answer.
+ * <p>Threading: any thread may call the public methods, except {@link #expectLongWait} and {@link #holdRequests}. All other methods run
+ * on the thread of the connection. Answers are sent in the order in which they were passed to the stream.
+ * Ownership: the stream keeps the bytes of an answer.
  */
 public final class GrpcStream {
     /** A stream with fewer unsent bytes than this is ready for the next answer. */
     private static final int READY_BYTES = 64 << 10;
 
-    /** A unary answer up to this length is never rejected for lack of memory. */
-    private static final int SHORT_ANSWER_BYTES = 4 << 10;
+    /** While a listener keeps more bytes of requests than this, its client gets no more flow-control window. */
+    private static final int FEW_HELD_BYTES = 16 << 10;
 
-    private static final int MOST_STILL_SWEEPS = 5;
+    private static final long NO_TIMEOUT = -1;
+    private static final Status EXPIRED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
+    private static final Status STOPPED = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
     private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
 
     private static final Listener NO_LISTENER = new Listener() {
@@ -69,11 +75,17 @@ public final class GrpcStream {
     private final Http2Headers headers;
     private final MessageAssembler requests;
     private Listener listener = NO_LISTENER;
+    private final long startNs;
+    private long timeoutNs = NO_TIMEOUT;
     private int receivedBytes;
+    private long heldBytes;
     private boolean isClientDone;
 
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
     private long queuedBytes;
+
+    /** The unsent rest of a long answer, which counts its memory itself. */
+    private @Nullable Spool longAnswer;
 
     /** The memory budget for the answers. It does not change after the first answer is passed to the connection's thread. */
     private MessageRoom room;
@@ -102,7 +114,13 @@ public final class GrpcStream {
         this.connection = connection;
         this.server = server;
         requests = new MessageAssembler(server, headers);
-        room = server.answers;
+        room = server.memory.streamAnswers();
+        startNs = connection.nanoTime();
+    }
+
+    /** Returns the memory limits of the server. */
+    public MessageMemory memory() {
+        return server.memory;
     }
 
     /** Returns the header fields of the request. The caller must not change them. */
@@ -123,7 +141,7 @@ public final class GrpcStream {
      */
     public void end(final byte @Nullable [] unaryAnswer, final Status status) {
         if (unaryAnswer != null) {
-            room = server.unaryAnswers;
+            room = server.memory.unaryAnswers();
             count(MessageAssembler.PREFIX_LENGTH + unaryAnswer.length);
         }
         connection.execute(() -> {
@@ -134,23 +152,56 @@ public final class GrpcStream {
         });
     }
 
-    /** Returns whether there is memory for a unary answer of this length. {@link #end} accepts the answer in any case. */
-    public boolean hasRoomForUnary(final int bytes) {
-        return bytes <= SHORT_ANSWER_BYTES || !server.unaryAnswers.isReserveFull();
+    /** Ends a unary call with a long answer. The stream releases the spool. */
+    public void end(final Spool answer) {
+        connection.execute(() -> {
+            if (result != null || isClosed) {
+                answer.release();
+                return;
+            }
+            longAnswer = answer;
+            startAnswer(answer.lengthBytes());
+            finish(Status.OK);
+        });
+    }
+
+    /** Ends the call against the will of its listener, whose {@code onCancel} is called. */
+    public void interrupt(final Status status) {
+        connection.execute(() -> abandon(status));
+    }
+
+    /**
+     * Counts the memory of a request that the listener keeps for later.
+     *
+     * @throws io.grpc.StatusRuntimeException if there is no memory
+     */
+    public void holdRequests(final int bytes) {
+        if (heldBytes > FEW_HELD_BYTES ? memory().requests().isReserveFull() : memory().requests().isOverdrawn()) {
+            throw MessageMemory.refusal();
+        }
+        countHeld(bytes);
+    }
+
+    /** Stops counting bytes of {@link #holdRequests}. */
+    public void releaseRequests(final int bytes) {
+        connection.execute(() -> {
+            if (!isClosed) {
+                countHeld(-bytes);
+                acceptMore();
+                connection.scheduler.schedule();
+            }
+        });
     }
 
     /**
      * Declares that the call may last for an unlimited time, and that its handler keeps no large request in memory. If the client has set a
      * deadline, this method starts a timer that ends the call at that deadline. Calls without this declaration end soon, so they need no
      * timer. Call this method at most once, on the thread of the connection.
-     *
-     * @throws io.grpc.StatusRuntimeException if the deadline is malformed
      */
     public void expectLongWait() {
         isLongWaitExpected = true;
-        final CharSequence timeout = headers.get(GrpcTimeout.NAME);
-        if (timeout != null && !isClosed) {
-            deadline = connection.schedule(this::expire, GrpcTimeout.toNanos(timeout));
+        if (timeoutNs != NO_TIMEOUT && !isClosed) {
+            deadline = connection.schedule(() -> abandon(EXPIRED), remainingNs());
         }
     }
 
@@ -179,7 +230,7 @@ public final class GrpcStream {
         final boolean isAccepted = unsent + bytes <= windowBytes() && connection.isWritable();
         return !isCancelled
                 && unsent < READY_BYTES
-                && !(isAccepted ? server.answers.isReserveFull() : server.answers.isFull());
+                && !(isAccepted ? room.isReserveFull() : room.isFull());
     }
 
     /** Returns how many more bytes the client accepts on this stream. */
@@ -189,6 +240,10 @@ public final class GrpcStream {
 
     void start() {
         try {
+            final CharSequence timeout = headers.get(GrpcTimeout.NAME);
+            if (timeout != null) {
+                timeoutNs = GrpcTimeout.toNanos(timeout);
+            }
             listener = server.calls.apply(this);
         } catch (final RuntimeException e) {
             fail(e);
@@ -198,6 +253,7 @@ public final class GrpcStream {
     /** @param frameBytes length of the frame, with its padding */
     void onData(final ByteBuf data, final int frameBytes, final boolean isLast) {
         if (isClientDone) {
+            connection.floods.onProvokedReset();
             reset(Http2Error.STREAM_CLOSED);
             return;
         }
@@ -206,9 +262,9 @@ public final class GrpcStream {
             stillSweeps = 0;
         }
         receivedBytes += frameBytes;
-        if (receivedBytes >= GrpcConnection.WINDOW_BYTES / 2 && !isLast) {
-            connection.frames.windowUpdate(id, receivedBytes);
-            receivedBytes = 0;
+        acceptMore();
+        if (timeoutNs != NO_TIMEOUT && remainingNs() <= 0) {
+            abandon(EXPIRED);
         }
         try {
             while (data.isReadable() && result == null) {
@@ -228,10 +284,37 @@ public final class GrpcStream {
         }
     }
 
+    private long remainingNs() {
+        return timeoutNs - (connection.nanoTime() - startNs);
+    }
+
+    private void acceptMore() {
+        if (receivedBytes >= GrpcConnection.WINDOW_BYTES / 2 && !isClientDone && heldBytes <= FEW_HELD_BYTES) {
+            connection.frames.windowUpdate(id, receivedBytes);
+            receivedBytes = 0;
+        }
+    }
+
+    /** Called when the client has reset the stream. */
+    void onReset() {
+        if (!isStarted) {
+            connection.floods.onCancel(startNs);
+        }
+        cancel();
+    }
+
+    /** Ends the call if it may wait without limit, because the connection is about to close. */
+    void endLongWait() {
+        if (isLongWaitExpected) {
+            abandon(STOPPED);
+        }
+    }
+
     /** Called when the client has increased the flow-control window of this stream. */
     void widen(final int bytes) {
         addedWindowBytes.addAndGet(bytes);
         if (windowBytes() > Integer.MAX_VALUE) {
+            connection.floods.onProvokedReset();
             reset(Http2Error.FLOW_CONTROL_ERROR);
         } else {
             connection.scheduler.offer(this);
@@ -248,6 +331,9 @@ public final class GrpcStream {
         final ByteBuf out = connection.frames.data(id, length);
         int missing = length;
         while (missing > 0) {
+            if (answers.isEmpty() && longAnswer != null) {
+                answers.add(ByteBuffer.wrap(longAnswer.take(missing)));
+            }
             final ByteBuffer next = answers.element();
             final int part = Math.min(missing, next.remaining());
             out.writeBytes(next.array(), next.position(), part);
@@ -256,6 +342,7 @@ public final class GrpcStream {
             }
             missing -= part;
         }
+        connection.floods.onDataSent();
         addedWindowBytes.addAndGet(-length);
         queuedBytes -= length;
         count(-length);
@@ -275,13 +362,14 @@ public final class GrpcStream {
         // Count the stream as stalled only if the client causes the delay. If this thread is busy, sweep() may run
         // several times before the stream's next turn to send.
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
-        final boolean isInTheWay =
-                (isHeldUp && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
+        final boolean isScarce = longAnswer == null ? room.isScarce() : memory().isScarceForSpools();
+        final boolean holdsRequests = heldBytes > 0 ? isHeldUp : requests.isWithinMessage();
+        final boolean isInTheWay = (isHeldUp && isScarce) || (holdsRequests && memory().requests().isScarce());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
         if (isLongWaitExpected) {
-            requests.age(MOST_STILL_SWEEPS);
+            requests.age(MessageMemory.MOST_STILL_SWEEPS);
         }
-        if (stillSweeps > MOST_STILL_SWEEPS) {
+        if (stillSweeps > MessageMemory.MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
             // If there is still no memory for an answer, tellIfReady reports the shortage. The server then calls
@@ -302,15 +390,19 @@ public final class GrpcStream {
             count(-length);
             return;
         }
+        startAnswer(answer.length);
+        if (answer.length > 0) {
+            answers.add(ByteBuffer.wrap(answer));
+        }
+    }
+
+    private void startAnswer(final int length) {
         if (!isStarted) {
             isStarted = true;
             connection.frames.start(id);
         }
-        answers.add(ByteBuffer.allocate(MessageAssembler.PREFIX_LENGTH).putInt(1, answer.length));
-        if (answer.length > 0) {
-            answers.add(ByteBuffer.wrap(answer));
-        }
-        queuedBytes += length;
+        answers.add(ByteBuffer.allocate(MessageAssembler.PREFIX_LENGTH).putInt(1, length));
+        queuedBytes += MessageAssembler.PREFIX_LENGTH + (long) length;
         connection.scheduler.offer(this);
     }
 
@@ -335,15 +427,16 @@ public final class GrpcStream {
         return status.withDescription("balsa: " + cause);
     }
 
-    private void expire() {
+    private void abandon(final Status status) {
         if (result == null) {
-            finish(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
+            finish(status);
             tellCancelled();
         }
     }
 
     private void endIfSent(final Status status) {
         if (queuedBytes == 0) {
+            connection.floods.onCallEnded();
             connection.frames.end(id, isStarted, status);
             if (!isClientDone) {
                 connection.frames.reset(id, Http2Error.NO_ERROR);
@@ -368,7 +461,11 @@ public final class GrpcStream {
             deadline.cancel(false);
         }
         requests.release();
+        countHeld(-heldBytes);
         answers.clear();
+        if (longAnswer != null) {
+            longAnswer.release();
+        }
         count(-queuedBytes);
         queuedBytes = 0;
         connection.remove(this);
@@ -392,8 +489,15 @@ public final class GrpcStream {
         }
     }
 
-    private void count(final long bytes) {
+    private void countHeld(final long bytes) {
         if (bytes != 0) {
+            heldBytes += bytes;
+            memory().requests().add(bytes);
+        }
+    }
+
+    private void count(final long bytes) {
+        if (bytes != 0 && longAnswer == null) {
             unsentBytes.addAndGet(bytes);
             room.add(bytes);
         }

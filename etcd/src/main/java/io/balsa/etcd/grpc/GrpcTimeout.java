@@ -4,8 +4,6 @@ import io.grpc.Status;
 import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The header field in which a client says how long it will wait: a number and a letter for its unit. */
 final class GrpcTimeout {
@@ -19,18 +17,22 @@ final class GrpcTimeout {
             TimeUnit.SECONDS,
             TimeUnit.MINUTES,
             TimeUnit.HOURS);
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,18})([" + LETTERS + "])");
+    private static final int MAX_DIGITS = 18;
 
     private GrpcTimeout() {}
 
     /** @throws io.grpc.StatusRuntimeException if the value is malformed */
     static long toNanos(final CharSequence value) {
-        final Matcher parts = FORM.matcher(value);
-        if (!parts.matches()) {
+        final int digits = value.length() - 1;
+        boolean isValid = digits > 0 && digits <= MAX_DIGITS && LETTERS.indexOf(value.charAt(digits)) >= 0;
+        for (int i = 0; isValid && i < digits; i++) {
+            isValid = value.charAt(i) >= '0' && value.charAt(i) <= '9';
+        }
+        if (!isValid) {
             throw Status.INTERNAL
                     .withDescription("malformed grpc-timeout: " + value)
                     .asRuntimeException();
         }
-        return UNITS.get(LETTERS.indexOf(parts.group(2))).toNanos(Long.parseLong(parts.group(1)));
+        return UNITS.get(LETTERS.indexOf(value.charAt(digits))).toNanos(Long.parseLong(value, 0, digits, 10));
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.etcd.grpc;
 
+import io.balsa.etcd.memory.MessageMemory;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -118,17 +119,15 @@ final class MessageAssembler {
     }
 
     private void reserve(final int bytes) {
-        if (server.requests.isFull()) {
-            throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("etcdserver: too many requests")
-                    .asRuntimeException();
+        if (server.memory.requests().isFull()) {
+            throw MessageMemory.refusal();
         }
         count(bytes);
     }
 
     private void count(final int bytes) {
         if (bytes != countedBytes) {
-            server.requests.add(bytes - countedBytes);
+            server.memory.requests().add(bytes - countedBytes);
             countedBytes = bytes;
         }
     }

@@ -3,10 +3,10 @@
  *
  * <pre>
  *   GrpcServer         what all connections share
- *     MessageRoom      limits the memory of messages
  *   GrpcConnection     the frames of one client
  *     FrameWriter      the frames to that client
  *     SendScheduler    which stream may send next
+ *     FloodGuard       limits resets, pings and empty frames
  *   GrpcStream         one call
  *     MessageAssembler its requests, from frames
  *     Compression      requests with gzip

@@ -1,8 +1,13 @@
 package io.balsa.etcd.protobuf;
 
+import io.balsa.etcd.memory.Spool;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes messages in the binary format.
@@ -30,7 +35,44 @@ public final class BinaryWriter {
     private byte[] buffer = new byte[FIRST_CAPACITY];
     private int start = FIRST_CAPACITY;
 
+    /** The parts of a long message that are not in the buffer, in their order. Null if the whole message goes into the buffer. */
+    private @Nullable Deque<Gap> gaps;
+
+    private long gapBytes;
+
+    /** @param followingBytes number of bytes in the buffer that come after the gap */
+    private record Gap(int followingBytes, Consumer<Spool> content) {}
+
     private BinaryWriter() {}
+
+    /** Writes a message that may be larger than the heap. Each {@link SpooledList} in it is empty afterwards. */
+    public static <T extends Record> void write(final MessageType<T> type, final T message, final Spool target) {
+        final BinaryWriter writer = new BinaryWriter();
+        final Deque<Gap> gaps = new ArrayDeque<>();
+        writer.gaps = gaps;
+        writer.write(type, message);
+        for (final Gap gap : gaps) {
+            writer.moveTo(target, gap.followingBytes);
+            gap.content.accept(target);
+        }
+        writer.moveTo(target, 0);
+    }
+
+    private void moveTo(final Spool target, final int keptBytes) {
+        target.write(buffer, start, bufferedBytes() - keptBytes);
+        start = buffer.length - keptBytes;
+    }
+
+    private static void moveElements(final MessageField field, final SpooledList<?> list, final Spool target) {
+        final BinaryWriter prefix = new BinaryWriter();
+        while (!list.isEmpty()) {
+            final byte[] element = list.takeEncoded();
+            prefix.writeVarint(element.length);
+            prefix.writeTag(field, LENGTH_PREFIXED);
+            prefix.moveTo(target, 0);
+            target.write(element);
+        }
+    }
 
     /** Returns the bytes of a message. */
     public static <T extends Record> byte[] toBytes(final MessageType<T> type, final T message) {
@@ -46,7 +88,11 @@ public final class BinaryWriter {
         }
     }
 
-    private int length() {
+    private long length() {
+        return bufferedBytes() + gapBytes;
+    }
+
+    private int bufferedBytes() {
         return buffer.length - start;
     }
 
@@ -70,8 +116,13 @@ public final class BinaryWriter {
         if (values.isEmpty()) {
             return;
         }
+        if (gaps != null && values instanceof SpooledList<?> list) {
+            gaps.addFirst(new Gap(bufferedBytes(), target -> moveElements(field, list, target)));
+            gapBytes += list.prefixedBytes() + (long) list.size() * varintLength((long) field.number << 3);
+            return;
+        }
         final boolean isPacked = field.kind.wireType != LENGTH_PREFIXED;
-        final int end = length();
+        final long end = length();
         for (int i = values.size() - 1; i >= 0; i--) {
             if (isPacked) {
                 writeValue(field, values.get(i));
@@ -86,7 +137,7 @@ public final class BinaryWriter {
     }
 
     private void writeField(final MessageField field, final Object value) {
-        final int end = length();
+        final long end = length();
         writeValue(field, value);
         if (field.kind.wireType == LENGTH_PREFIXED) {
             writeVarint(length() - end);
@@ -122,11 +173,16 @@ public final class BinaryWriter {
         buffer[at] = (byte) rest;
     }
 
-    private static int varintLength(final long value) {
+    static int varintLength(final long value) {
         return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
     private void writeBytes(final byte[] bytes) {
+        if (gaps != null && bytes.length > FIRST_CAPACITY) {
+            gaps.addFirst(new Gap(bufferedBytes(), target -> target.write(bytes)));
+            gapBytes += bytes.length;
+            return;
+        }
         reserve(bytes.length);
         start -= bytes.length;
         System.arraycopy(bytes, 0, buffer, start, bytes.length);
@@ -134,7 +190,7 @@ public final class BinaryWriter {
 
     private void reserve(final int count) {
         if (start < count) {
-            final int length = length();
+            final int length = bufferedBytes();
             final byte[] larger = new byte[Math.max(2 * buffer.length, Math.addExact(length, count))];
             System.arraycopy(buffer, start, larger, larger.length - length, length);
             start = larger.length - length;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
@@ -20,12 +21,17 @@ public final class JsonWriter {
     /** Returns a message as one line of JSON, in UTF-8. */
     public static <T extends Record> byte[] write(final MessageType<T> type, final T message) {
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        write(type, message, text);
+        return text.toByteArray();
+    }
+
+    /** Writes a message as one line of JSON, in UTF-8. Each {@link SpooledList} in it is empty afterwards. */
+    public static <T extends Record> void write(final MessageType<T> type, final T message, final OutputStream text) {
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
             write(json, type, message);
         } catch (final IOException e) {
             throw new UncheckedIOException("a message cannot be printed: type=" + type.name(), e);
         }
-        return text.toByteArray();
     }
 
     private static void write(final JsonGenerator json, final MessageType<?> type, final Record message)

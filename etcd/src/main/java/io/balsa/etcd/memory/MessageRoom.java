@@ -1,4 +1,4 @@
-package io.balsa.etcd.grpc;
+package io.balsa.etcd.memory;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Threading: any thread.
  */
-final class MessageRoom {
+public final class MessageRoom {
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicBoolean wasFull = new AtomicBoolean();
@@ -18,19 +18,38 @@ final class MessageRoom {
     }
 
     /** Adds bytes to the count. A negative number releases bytes. */
-    void add(final long bytes) {
+    public void add(final long bytes) {
         usedBytes.addAndGet(bytes);
     }
 
-    boolean isFull() {
+    /** Adds bytes to the count, unless the count would grow above the normal limit. */
+    boolean tryAdd(final long bytes) {
+        if (usedBytes.addAndGet(bytes) > limitBytes && bytes > 0) {
+            add(-bytes);
+            return false;
+        }
+        return true;
+    }
+
+    long usedBytes() {
+        return usedBytes.get();
+    }
+
+    /** Returns whether the normal memory is used up. */
+    public boolean isFull() {
         return hasReached(limitBytes);
     }
 
     /**
      * Returns whether both the normal memory and the reserve are used up. The reserve adds 50% to the normal limit.
      */
-    boolean isReserveFull() {
+    public boolean isReserveFull() {
         return hasReached(limitBytes + limitBytes / 2);
+    }
+
+    /** Returns whether twice the normal limit is used, so that not even the answer to a write gets memory. */
+    public boolean isOverdrawn() {
+        return hasReached(2 * limitBytes);
     }
 
     private boolean hasReached(final long bytes) {
@@ -47,7 +66,7 @@ final class MessageRoom {
     }
 
     /** Returns whether so little memory is left that calls which make no progress must be ended. */
-    boolean isScarce() {
+    public boolean isScarce() {
         return usedBytes.get() > limitBytes / 2;
     }
 }
