@@ -343,6 +343,9 @@
             <include>io/balsa/tls/TlsMode.java</include>
             <include>io/balsa/typed/*.java</include>
           </sourceFileIncludes>
+          <sourceFileExcludes>
+            <exclude>io/balsa/typed/RoundTrip.java</exclude>
+          </sourceFileExcludes>
         </configuration>
       </plugin>
 

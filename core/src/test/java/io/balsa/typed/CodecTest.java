@@ -8,6 +8,9 @@ import io.balsa.codec.sbe.entry.SessionCloseEntryDecoder;
 import io.balsa.codec.sbe.entry.SessionCloseEntryEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryDecoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
+import io.balsa.testing.Seeds;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,59 @@ class CodecTest {
         assertThatThrownBy(() -> codec.decode(new byte[7])).hasMessageContaining("length=7");
         assertThatThrownBy(() -> otherSchema.decode(codec.encode(new Version(3))))
                 .hasMessageContaining("schemaId=");
+    }
+
+    @Test
+    void shouldKeepRandomValues() {
+        final Codec<Record> sbe = new SbeCodec<Record>(VersionEntryDecoder.SCHEMA_ID)
+                .with(VersionEntryDecoder.TEMPLATE_ID, Version.class, Version::bytes, Version::decode)
+                .with(SessionCloseEntryDecoder.TEMPLATE_ID, Close.class, Close::bytes, Close::decode);
+        Seeds.forEach(CodecTest.class, 1_000, seed -> {
+            final SplittableRandom random = new SplittableRandom(seed);
+            final long number = random.nextLong() >> random.nextInt(Long.SIZE);
+            final byte[] bytes = new byte[random.nextInt(20)];
+            random.nextBytes(bytes);
+            final int[] letters = random.ints(bytes.length, 0, Character.MAX_CODE_POINT >> random.nextInt(20))
+                    .filter(letter -> Character.getType(letter) != Character.SURROGATE)
+                    .toArray();
+
+            assertKept(Codec.LONG, number);
+            assertKept(Codec.BYTES, bytes);
+            assertKept(Codec.STRING, new String(letters, 0, letters.length));
+            assertKept(sbe, random.nextBoolean() ? new Close(number) : new Version((char) number));
+        });
+    }
+
+    private static <T> void assertKept(final Codec<T> codec, final T value) {
+        assertThat(codec.decode(codec.encode(value).clone())).isEqualTo(value);
+    }
+
+    @Test
+    void shouldFindChangesInClassesWithoutEquals() {
+        final Codec<Order> codec = new Codec<>() {
+            @Override
+            public byte[] encode(final Order value) {
+                return new byte[0];
+            }
+
+            @Override
+            public Order decode(final byte[] bytes) {
+                return new Order();
+            }
+        };
+        final Order order = new Order();
+
+        assertThat(RoundTrip.change(codec, order, codec.encode(order), false)).isNull();
+        order.amounts[1] = 0;
+        assertThat(RoundTrip.change(codec, order, codec.encode(order), false))
+                .isEqualTo("value.amounts[1] is decoded as another value");
+    }
+
+    static final class Order {
+        final Object lock = new Object();
+        final Order cycle = this;
+        final Set<int[]> unordered = Set.of(new int[0], new int[1], new int[2]);
+        final int[] amounts = {1, 2};
     }
 
     private record Version(int number) {

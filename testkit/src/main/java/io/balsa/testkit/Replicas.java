@@ -87,7 +87,7 @@ final class Replicas<C, Q, R> {
 
     /** @param comparesAll whether the states are compared after each command, to find the first difference */
     Replicas(final Service<C, Q, R> service, final long seed, final boolean comparesAll) {
-        this.service = service;
+        this.service = service.withCheckedRequests(text -> fail(text, null));
         this.seed = seed;
         this.comparesAll = comparesAll;
         model = service.model() == null ? null : service.model().get();

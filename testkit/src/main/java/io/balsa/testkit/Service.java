@@ -5,6 +5,7 @@ import io.balsa.typed.Codecs;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,16 @@ record Service<C, Q, R>(
     /** Returns a copy in which nodes use the state machine of an older build until they are upgraded. */
     Service<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> newPrevious) {
         return new Service<>(machines, newPrevious, codecs, isTyped, commands, queries, model);
+    }
+
+    /** Returns a copy that reports each command and query that its codec changes. Only a typed state machine decodes with these codecs. */
+    Service<C, Q, R> withCheckedRequests(final Consumer<String> onProblem) {
+        final Codecs<C, Q, R> checked = new Codecs<>(
+                new CheckedCodec<>(codecs.commands(), "a command", onProblem),
+                new CheckedCodec<>(codecs.queries(), "a query", onProblem),
+                codecs.results(),
+                codecs.neededVersion());
+        return isTyped ? new Service<>(machines, previous, checked, true, commands, queries, model) : this;
     }
 
     /** Returns a command as its client sends it. */

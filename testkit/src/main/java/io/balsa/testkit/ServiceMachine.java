@@ -50,6 +50,9 @@ class ServiceMachine implements SessionStateMachine {
     private final boolean isPrevious;
     private final StateMachine registers;
     private final StateMachine machine;
+    /** Receives the commands and queries for {@link #machine}. */
+    private final StateMachine requests;
+
     private final @Nullable SessionStateMachine sessions;
     private final Replicas<?, ?, ?> replicas;
     private final SentEvents events = new SentEvents();
@@ -70,6 +73,7 @@ class ServiceMachine implements SessionStateMachine {
         this.registers = registers;
         this.machine = machine;
         this.replicas = replicas;
+        requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
         sessions = machine instanceof SessionStateMachine aware ? aware : null;
     }
 
@@ -154,7 +158,7 @@ class ServiceMachine implements SessionStateMachine {
         byte[] result = {};
         try {
             response.length(0);
-            machine.apply(command, response);
+            requests.apply(command, response);
             result = response.toArray();
         } catch (final CommandRejectedException e) {
             if (isCompared && hash() != before) {
@@ -192,7 +196,7 @@ class ServiceMachine implements SessionStateMachine {
     private void queryService(final byte[] query) {
         final long before = hash();
         try {
-            machine.query(new UnsafeBuffer(query), 0, query.length, response);
+            requests.query(new UnsafeBuffer(query), 0, query.length, response);
         } catch (final RuntimeException e) {
             // Not a failure of the run: a real node would send the error to the client and continue.
         }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>the nodes differ after a command: in its result, its events, its timers, or the {@link StateMachine#stateHash}
  *   <li>a state differs after a snapshot was saved and loaded
+ *   <li>a command, a query or an answer of a typed state machine changes when it is encoded and decoded
  *   <li>a rejected command or a query changes the state
  *   <li>a command stops a node, or the state machine throws an exception for a timer, a snapshot, or the start or end of a session
  *   <li>a result differs from the result of the {@link #model}

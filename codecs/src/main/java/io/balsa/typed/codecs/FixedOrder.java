@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class FixedOrder extends BeanSerializerModifier {
     private static final Set<Class<?>> UNORDERED = Set.of(
             HashMap.class,
+            UnorderedMap.class,
             HashSet.class,
             ConcurrentHashMap.class,
             ConcurrentHashMap.KeySetView.class,
@@ -33,6 +34,12 @@ final class FixedOrder extends BeanSerializerModifier {
             Set.of(1, 2, 3).getClass());
 
     private static final Comparator<Object> BY_TEXT = Comparator.comparing(String::valueOf);
+
+    /**
+     * A decoded {@code HashMap}. It iterates in the order of the JSON, like every decoded map. But it is sorted when it is encoded, like the
+     * map of a replica that has loaded no snapshot.
+     */
+    static final class UnorderedMap extends LinkedHashMap<Object, Object> {}
 
     @Override
     public JsonSerializer<?> modifyMapSerializer(
@@ -56,10 +63,15 @@ final class FixedOrder extends BeanSerializerModifier {
         final StdConverter<Object, Object> converter = new StdConverter<>() {
             @Override
             public Object convert(final Object value) {
-                return UNORDERED.contains(value.getClass()) ? sorted(value) : value;
+                return of(value);
             }
         };
         return new StdDelegatingSerializer(converter, type, serializer);
+    }
+
+    /** Returns a map or collection in the order in which it is encoded. */
+    static Object of(final Object value) {
+        return UNORDERED.contains(value.getClass()) ? sorted(value) : value;
     }
 
     private static Object sorted(final Object value) {

@@ -26,8 +26,13 @@ import java.util.List;
  *
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
- *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a newly added field does not change the
- *       encoding as long as it is null, 0 or false. While the field has such a value, old builds can read what new builds write.
+ *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out, unless a new object has another
+ *       value there. So while a newly added field keeps such an initial value, old builds can read what new builds write.
+ *   <li>A map or set keeps its order and its comparator if its field starts with that kind: {@code Set<String> names = new TreeSet<>()}.
+ *       Elsewhere, as in a record or inside another collection, only the declared type counts. Declare {@code TreeMap}, {@code TreeSet} or
+ *       {@code LinkedHashSet} there, and use no comparator.
+ *   <li>JSON does not name the class of a value. So a {@code Long} that is declared as {@code Object} may be decoded as an {@code Integer}.
+ *       The codec decodes a sample of the values up to 16 KiB that it encodes, and logs a warning if one has changed.
  *   <li>Decoding fails if the JSON has a field that the class does not have. To let old clients read the results of a newer service, annotate
  *       the class of the results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>If the declared type of a value is a sealed interface, the JSON contains the simple name of the value's class. So do not rename
@@ -51,11 +56,13 @@ public final class JacksonCodec<T> implements Codec<T> {
     private final JavaType type;
     private final ObjectWriter writer;
     private final ObjectReader reader;
+    private final SpotCheck check;
 
     private JacksonCodec(final JavaType type) {
         this.type = type;
         writer = MAPPER.writerFor(type);
         reader = MAPPER.readerFor(type);
+        check = new SpotCheck(type.toCanonical());
     }
 
     /** Returns a codec for a class, or for all classes of a sealed interface. */
@@ -71,7 +78,9 @@ public final class JacksonCodec<T> implements Codec<T> {
     @Override
     public byte[] encode(final T value) {
         try {
-            return writer.writeValueAsBytes(value);
+            final byte[] bytes = writer.writeValueAsBytes(value);
+            check.onEncoded(this, value, bytes);
+            return bytes;
         } catch (final JsonProcessingException e) {
             throw new IllegalArgumentException("the object cannot be written as JSON: type=" + type.toCanonical(), e);
         }
@@ -109,6 +118,9 @@ public final class JacksonCodec<T> implements Codec<T> {
         final JsonMapper.Builder builder = JsonMapper.builder(factory())
                 .findAndAddModules()
                 .addModule(new SimpleModule("balsa").setSerializerModifier(new FixedOrder()))
+                .addModule(new SimpleModule("balsa-initial")
+                        .setSerializerModifier(new InitialValues())
+                        .setDeserializerModifier(new InitialCollections()))
                 .annotationIntrospector(new SealedTypes())
                 .visibility(PropertyAccessor.GETTER, Visibility.NONE)
                 .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
@@ -117,6 +129,7 @@ public final class JacksonCodec<T> implements Codec<T> {
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_NULL, Include.ALWAYS));

@@ -30,6 +30,29 @@ class ProtobufCodecTest {
         assertThatThrownBy(() -> CODEC.decode(new byte[] {10})).isInstanceOf(IllegalArgumentException.class);
     }
 
+    @Test
+    void shouldKeepRandomMessages() {
+        RandomValues.forEachSeed(random -> {
+            final Struct message = struct(random, 3);
+
+            assertThat(CODEC.decode(CODEC.encode(message))).isEqualTo(message);
+        });
+    }
+
+    private static Struct struct(final RandomValues random, final int depth) {
+        final Struct.Builder struct = Struct.newBuilder();
+        for (int left = random.nextInt(depth + 1); left > 0; left--) {
+            final Value.Builder value = random.oneOf(
+                    Value.newBuilder(),
+                    Value.newBuilder().setBoolValue(random.nextBoolean()),
+                    Value.newBuilder().setNumberValue(random.fraction()),
+                    Value.newBuilder().setStringValue(random.text()),
+                    Value.newBuilder().setStructValue(struct(random, depth - 1)));
+            struct.putFields(random.text(), value.build());
+        }
+        return struct.build();
+    }
+
     private static Value number(final int number) {
         return Value.newBuilder().setNumberValue(number).build();
     }
