@@ -35,9 +35,6 @@ public final class EtcdGateway implements KvGateway {
      */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
-    /** A watch survives a compaction if it lags behind by less than this many bytes of changes. */
-    private static final long WATCH_LAG_BYTES = 8 << 20;
-
     /** Creates the gateway; it does nothing until it is started. */
     public EtcdGateway() {}
 
@@ -69,12 +66,13 @@ public final class EtcdGateway implements KvGateway {
     /** A gateway with its port and its access to the store. */
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
-        /** Runs blocking tasks: changes of members and permissions, logins, snapshots and hashes. */
+        /** Runs blocking tasks: changes of members and permissions, and logins. */
         private final ExecutorService changes =
                 Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("balsa-etcd-changes", true));
 
         private final ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("balsa-etcd-timer", true));
+        private final StoreScans scans;
         private final KvWatchHub hub;
         private final ApiServer server;
         private final Future<?> ticks;
@@ -83,9 +81,9 @@ public final class EtcdGateway implements KvGateway {
             store = DirectMemoryCheck.openStore(node, stateMachine);
             final Headers headers = new Headers(node, stateMachine::revision);
             final ClusterService cluster = new ClusterService(node, store, headers, settings, changes);
+            scans = new StoreScans(new HistoryHolds(stateMachine));
             hub = new KvWatchHub(
                     query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
-            stateMachine.allowWatchLag(WATCH_LAG_BYTES);
             stateMachine.listen(revision -> hub.wake());
             final LeaderAbsence absence = new LeaderAbsence(node);
             final WatchService watches = new WatchService(absence, store, stateMachine, hub, headers, settings);
@@ -97,7 +95,7 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new ElectionService(stateMachine, hub, store, headers).methods());
             methods.addAll(new AuthService(store, stateMachine, headers, changes).methods());
             methods.addAll(cluster.methods());
-            methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
+            methods.addAll(new MaintenanceService(node, store, headers, cluster, scans, changes).methods());
             methods.replaceAll(method -> method.checking(absence::check));
             // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
             // than many idle ones.
@@ -135,6 +133,7 @@ public final class EtcdGateway implements KvGateway {
         private void closeStore() {
             CloseHelper.quietClose(store);
             hub.close();
+            scans.close();
             changes.shutdownNow();
             timer.shutdownNow();
         }

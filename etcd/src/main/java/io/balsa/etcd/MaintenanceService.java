@@ -15,6 +15,9 @@ import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.MaintenanceMessages.StatusRequest;
 import io.balsa.etcd.MaintenanceMessages.StatusResponse;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRead;
+import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvState;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
@@ -35,6 +38,7 @@ final class MaintenanceService {
     private final StoreAccess store;
     private final Headers headers;
     private final ClusterService cluster;
+    private final StoreScans scans;
     private final Executor executor;
     private final Alarms alarms;
 
@@ -44,11 +48,13 @@ final class MaintenanceService {
             final StoreAccess store,
             final Headers headers,
             final ClusterService cluster,
+            final StoreScans scans,
             final Executor executor) {
         this.node = node;
         this.store = store;
         this.headers = headers;
         this.cluster = cluster;
+        this.scans = scans;
         this.executor = executor;
         alarms = new Alarms(node, store, headers);
     }
@@ -79,8 +85,7 @@ final class MaintenanceService {
                         PATH + "hash",
                         HashRequest.class,
                         HashResponse.class,
-                        (call, request) -> contentHash(store.as(call.token()), 0)
-                                .thenApply(result -> new HashResponse(headers.at(result.revision()), result.hash()))),
+                        (call, request) -> ApiMethod.cancelling(contentHash(store.as(call.token()), 0), result -> new HashResponse(headers.at(result.revision()), result.hash()))),
                 ApiMethod.unary(
                         NAME + "HashKV",
                         PATH + "hashkv",
@@ -93,7 +98,7 @@ final class MaintenanceService {
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
-                        call -> new SnapshotStream(call, store.as(call.token()), store.asGateway(), executor)),
+                        call -> new SnapshotStream(call, store.as(call.token()), node.config(), scans, executor)),
                 ApiMethod.unary(
                         NAME + "MoveLeader",
                         PATH + "transfer-leadership",
@@ -109,17 +114,27 @@ final class MaintenanceService {
     }
 
     private CompletableFuture<ContentHash> contentHash(final StoreAccess access, final long revision) {
-        return CompletableFuture.supplyAsync(() -> ContentHash.of(access, revision), executor);
+        // This read needs the same rights as the hash, but visits almost no records.
+        final KvRead trial = KvRead.of(KvRange.all()).after(new byte[1]).keysOnly().limit(1);
+        final CompletableFuture<ContentHash> hash = new CompletableFuture<>();
+        scans.start(
+                access.query(trial.toQuery(), ReadMode.LOCAL).thenAccept(KvRecords::decode),
+                hash,
+                () -> hash.complete(ContentHash.of(access, revision)));
+        return hash;
     }
 
     private CompletableFuture<HashKvResponse> hash(final StoreAccess access, final HashKvRequest request) {
-        return contentHash(access, request.revision()).thenCombine(state(), (result, state) -> {
+        final CompletableFuture<KvState> before = state();
+        return ApiMethod.cancelling(contentHash(access, request.revision()), result -> {
+            // This does not wait long: the query was sent before those of the hash.
+            final KvState state = before.join();
             // Like etcd, refuse to hash the records at the revision of the last compaction, although they are readable.
             if (request.revision() > 0 && request.revision() == state.compactedRevision()) {
                 throw EtcdError.COMPACTED.exception();
             }
             return new HashKvResponse(
-                    headers.at(state.revision()), result.hash(), state.compactedRevision(), result.revision());
+                    headers.at(Math.max(state.revision(), result.revision())), result.hash(), state.compactedRevision(), result.revision());
         });
     }
 

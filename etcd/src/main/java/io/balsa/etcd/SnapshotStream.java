@@ -2,13 +2,17 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
+import io.balsa.etcd.bolt.ScratchFile;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.grpc.Status;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -21,28 +25,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private static final int BLOB_LENGTH = 32 * 1024;
+    /** An export leaves room on the disk for this many segments of the log. */
+    private static final int SPARE_SEGMENTS = 4;
 
     private final ApiCall<SnapshotResponse> call;
     private final StoreAccess user;
-    private final StoreAccess all;
+    private final NodeConfig config;
+    private final StoreScans scans;
     private final Executor executor;
     private final MessageDigest hash;
-    private @Nullable FileChannel file;
+    private final CompletableFuture<Status> end = new CompletableFuture<>();
+    private boolean isRequested;
+    private @Nullable ScratchFile file;
     private long offset;
 
     /**
      * @param user access to the store, with the rights of the client
-     * @param all access to the store, with all rights
-     * @param executor runs blocking tasks
+     * @param executor runs short blocking tasks
      */
     SnapshotStream(
             final ApiCall<SnapshotResponse> call,
             final StoreAccess user,
-            final StoreAccess all,
+            final NodeConfig config,
+            final StoreScans scans,
             final Executor executor) {
         this.call = call;
         this.user = user;
-        this.all = all;
+        this.config = config;
+        this.scans = scans;
         this.executor = executor;
         try {
             hash = MessageDigest.getInstance("SHA-256");
@@ -53,67 +63,66 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     @Override
     public void onRequest(final SnapshotRequest request) {
-        executor.execute(() -> {
-            try {
-                // Check that the user has the role root: only a root user can read all rights.
-                AuthService.users(user).read();
-                start(new DatabaseExport(all).write());
-            } catch (final IOException e) {
-                fail(e);
-            } catch (final RuntimeException e) {
-                call.end(EtcdError.statusOf(e));
-            }
-        });
+        isRequested = true;
+        final CompletionStage<Status> ended = end;
+        ended.exceptionally(EtcdError::statusOf).thenAccept(this::finish);
+        // Check that the user has the role root: only a root user can read all rights.
+        scans.start(CompletableFuture.runAsync(() -> AuthService.users(user).read(), executor), end, this::export);
     }
 
-    private synchronized void start(final FileChannel database) {
-        file = database;
-        onReady();
+    private void export() throws IOException {
+        final List<Path> folders = List.of(Path.of(System.getProperty("java.io.tmpdir")), config.dataDirectory());
+        final long spareBytes = (long) SPARE_SEGMENTS * config.get(NodeSetting.SEGMENT_BYTES);
+        send(DatabaseExport.write(user, folders, spareBytes));
+    }
+
+    private synchronized void send(final ScratchFile database) throws IOException {
+        if (end.isDone()) {
+            database.close();
+        } else {
+            file = database;
+            onReady();
+        }
     }
 
     @Override
     public void onLastRequest() {
-        // Do not end the call here: sending the snapshot may not have finished yet.
+        if (!isRequested) {
+            call.end(Status.INTERNAL.withDescription("the call has no request"));
+        }
     }
 
     @Override
     public synchronized void onReady() {
-        final FileChannel database = file;
+        final ScratchFile database = file;
         if (database == null) {
             return;
         }
         try {
-            if (call.isCancelled()) {
-                onCancel();
-                return;
-            }
-            final long length = database.size();
+            final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
-                final ByteBuffer blob = ByteBuffer.allocate((int) Math.min(BLOB_LENGTH, length - offset));
-                final int count = database.read(blob, offset);
-                final byte[] bytes = Arrays.copyOf(blob.array(), count);
-                offset += count;
-                hash.update(bytes);
-                call.send(new SnapshotResponse(null, length - offset, bytes));
+                final byte[] blob = database.read(offset, (int) Math.min(BLOB_LENGTH, length - offset));
+                offset += blob.length;
+                hash.update(blob);
+                call.send(new SnapshotResponse(null, length - offset, blob));
             }
-            if (offset == length) {
+            if (offset == length && !end.isDone()) {
                 call.send(new SnapshotResponse(null, 0, hash.digest()));
-                call.end(Status.OK);
-                onCancel();
+                end.complete(Status.OK);
             }
         } catch (final IOException e) {
-            fail(e);
-            onCancel();
+            end.completeExceptionally(StoreScans.failure(e));
         }
     }
 
-    private void fail(final IOException cause) {
-        call.end(Status.INTERNAL.withDescription("balsa: no snapshot: " + cause).withCause(cause));
+    @Override
+    public void onCancel() {
+        end.completeExceptionally(Status.CANCELLED.asRuntimeException());
     }
 
-    @Override
-    public synchronized void onCancel() {
+    private synchronized void finish(final Status status) {
         CloseHelper.quietClose(file);
         file = null;
+        call.end(status);
     }
 }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.FreePorts;
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvTxn;
@@ -17,8 +18,6 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,9 +105,9 @@ final class SnapshotTest {
                             .toCommand())
                     .get();
 
-            try (FileChannel file = new DatabaseExport(new EndsTheLease(store)).write()) {
+            try (ScratchFile file = DatabaseExport.write(new EndsTheLease(store), List.of(folder), 0)) {
                 // Only the key of a lease has its id as eight bytes. A record has it as a varint.
-                assertThat(Channels.newInputStream(file.position(0)).readAllBytes())
+                assertThat(file.read(0, (int) file.length()))
                         .asHexString()
                         .contains(Long.toHexString(LEASE_ID));
             }

@@ -9,19 +9,24 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Writes the entries of a bucket (a sorted map) in etcd's database file. The caller must add the entries in key order.
+ * Writes the entries of a bucket (a sorted map) in etcd's database file. The caller must add the entries in key order. The bucket keeps
+ * about one page for each level of its tree in memory.
+ *
+ * <p>Every branch page gets at least two children. bbolt crashes when it rebalances the only child of a branch.
  *
  * <p>Threading: one thread. Ownership: arrays must not change before the bucket is finished.
  */
 public final class BoltBucket {
     private static final int ELEMENT_LENGTH = 16;
     private static final int IS_BUCKET = 1;
-    private static final int MAX_ELEMENTS = 1000;
+    private static final int LEAST_CHILDREN = 2;
 
     private final BoltFile file;
     private final LongConsumer onFinished;
     private final List<Element> elements = new ArrayList<>();
-    private final List<Child> leaves = new ArrayList<>();
+    /** The pages that have no parent yet, for each level of the tree. Level 0 has the leaves. */
+    private final List<List<Child>> orphans = new ArrayList<>();
+
     private int length = BoltFile.PAGE_HEADER_LENGTH;
 
     private record Element(int flags, byte[] key, byte[] value) {}
@@ -47,7 +52,7 @@ public final class BoltBucket {
 
     private void add(final Element element) throws IOException {
         final int elementLength = ELEMENT_LENGTH + element.key.length + element.value.length;
-        if (!elements.isEmpty() && (length + elementLength > BoltFile.PAGE_LENGTH || elements.size() == MAX_ELEMENTS)) {
+        if (!elements.isEmpty() && length + elementLength > BoltFile.PAGE_LENGTH) {
             endLeaf();
         }
         elements.add(element);
@@ -68,45 +73,45 @@ public final class BoltBucket {
             content += element.key.length + element.value.length;
         }
         final byte[] firstKey = elements.isEmpty() ? new byte[0] : elements.get(0).key;
-        leaves.add(new Child(firstKey, file.append(page, BoltFile.LEAF, elements.size())));
+        addChild(0, new Child(firstKey, file.append(page, BoltFile.LEAF, elements.size())));
         elements.clear();
         length = BoltFile.PAGE_HEADER_LENGTH;
     }
 
     /** Writes the remaining entries and the branch pages of the bucket. */
     public void finish() throws IOException {
-        if (!elements.isEmpty() || leaves.isEmpty()) {
-            endLeaf();
+        endLeaf();
+        int level = 0;
+        for (; orphans.get(level).size() > 1; level++) {
+            addChild(level + 1, writeParent(orphans.get(level)));
         }
-        List<Child> level = leaves;
-        while (level.size() > 1) {
-            level = writeParents(level);
-        }
-        onFinished.accept(level.get(0).page);
+        onFinished.accept(orphans.get(level).get(0).page);
     }
 
-    private List<Child> writeParents(final List<Child> children) throws IOException {
-        final List<Child> parents = new ArrayList<>();
-        int first = 0;
-        while (first < children.size()) {
-            int end = first;
-            int pageLength = BoltFile.PAGE_HEADER_LENGTH;
-            // Take at least two children if possible. A branch with one child would add an unnecessary level.
-            while (end < children.size()
-                    && (end < first + 2
-                            || pageLength + ELEMENT_LENGTH + children.get(end).firstKey.length
-                                    <= BoltFile.PAGE_LENGTH)) {
-                pageLength += ELEMENT_LENGTH + children.get(end).firstKey.length;
-                end++;
-            }
-            parents.add(writeParent(children.subList(first, end), pageLength));
-            first = end;
+    private void addChild(final int level, final Child child) throws IOException {
+        if (level == orphans.size()) {
+            orphans.add(new ArrayList<>());
         }
-        return parents;
+        final List<Child> children = orphans.get(level);
+        children.add(child);
+        if (children.size() >= 2 * LEAST_CHILDREN && branchLength(children) > BoltFile.PAGE_LENGTH) {
+            // Keep enough children for the next branch, because no further child may follow.
+            final List<Child> first = children.subList(0, children.size() - LEAST_CHILDREN);
+            addChild(level + 1, writeParent(first));
+            first.clear();
+        }
     }
 
-    private Child writeParent(final List<Child> children, final int pageLength) throws IOException {
-        final ByteBuffer page = pageFor(pageLength);
+    private static int branchLength(final List<Child> children) {
+        int length = BoltFile.PAGE_HEADER_LENGTH;
+        for (final Child child : children) {
+            length += ELEMENT_LENGTH + child.firstKey.length;
+        }
+        return length;
+    }
+
+    private Child writeParent(final List<Child> children) throws IOException {
+        final ByteBuffer page = pageFor(branchLength(children));
         int at = BoltFile.PAGE_HEADER_LENGTH;
         int content = at + children.size() * ELEMENT_LENGTH;
         for (final Child child : children) {

@@ -3,14 +3,13 @@ package io.balsa.etcd.bolt;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Writes a new bbolt file. The file is complete after {@link #finish}.
  *
- * <p>Threading: one thread. Ownership: the caller closes the channel.
+ * <p>Threading: one thread. Ownership: the caller closes the file.
  */
 public final class BoltFile {
     static final int PAGE_LENGTH = 4096;
@@ -27,13 +26,13 @@ public final class BoltFile {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    private final FileChannel channel;
+    private final ScratchFile file;
     private final Map<String, Long> buckets = new TreeMap<>();
     private long nextPage = FREE_PAGES_ID + 1;
 
-    /** @param channel an empty file, open for reading and writing */
-    public BoltFile(final FileChannel channel) {
-        this.channel = channel;
+    /** @param file an empty file */
+    public BoltFile(final ScratchFile file) {
+        this.file = file;
     }
 
     /** Starts a bucket. Only one bucket may be open at a time. */
@@ -88,10 +87,6 @@ public final class BoltFile {
                 .putShort(8, (short) kind)
                 .putShort(10, (short) elementCount)
                 .putInt(12, pages.capacity() / PAGE_LENGTH - 1);
-        pages.clear();
-        long position = id * PAGE_LENGTH;
-        while (pages.hasRemaining()) {
-            position += channel.write(pages, position);
-        }
+        file.write(id * PAGE_LENGTH, pages.array());
     }
 }

@@ -1,10 +1,11 @@
 /**
  * Writes files of bbolt, the database in which etcd stores its data. The files have version 2 of its format.
+ * {@link io.balsa.etcd.bolt.EntrySorter} brings entries into the order that a bucket needs.
  *
  * <pre>
  *   page 0, 1   meta pages: where the buckets are, and how many pages there are
  *   page 2      list of free pages, always empty
- *   page 3 ...  for each bucket a B+tree: its leaves, then the levels above them
+ *   page 3 ...  for each bucket a B+tree, in which each page comes after its children
  *   last page   names of the buckets, with the roots of their trees
  * </pre>
  *
