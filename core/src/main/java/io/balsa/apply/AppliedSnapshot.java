@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: created by the apply thread, then used and closed by one other thread.
  */
 public final class AppliedSnapshot implements AutoCloseable {
-    private final SnapshotHead head;
+    private SnapshotHead head;
     private @Nullable ClockImage clock;
     private final SessionImage sessions;
     private final StateSnapshot state;
@@ -33,6 +33,18 @@ public final class AppliedSnapshot implements AutoCloseable {
     /** Returns the metadata of the snapshot, such as its index, term and membership. */
     public SnapshotHead head() {
         return head;
+    }
+
+    /** Raises the index of the snapshot, as if this many entries without effect had followed. Must be called before it is written. */
+    public void skipEntries(final long count) {
+        head = new SnapshotHead(
+                        head.writer(),
+                        head.sequence(),
+                        Math.addExact(head.index(), count),
+                        head.term(),
+                        head.membership(),
+                        head.chunkLength())
+                .with(head.maxResponseBytes(), head.commandVersion());
     }
 
     /** Writes the next part of the snapshot. Returns whether more bytes follow. */

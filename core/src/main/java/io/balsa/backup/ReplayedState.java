@@ -13,6 +13,7 @@ import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.SessionSummary;
+import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class ReplayedState implements AutoCloseable {
     private final LogReplay replay;
     private final StorageIdentity writer;
     private final LongConsumer progress;
+    private long skippedEntries;
 
     /** @param writer the node that the backup names as its writer */
     ReplayedState(final Disk disk, final LogReplay replay, final StorageIdentity writer, final LongConsumer progress) {
@@ -38,6 +40,29 @@ public final class ReplayedState implements AutoCloseable {
         this.replay = replay;
         this.writer = writer;
         this.progress = progress;
+    }
+
+    /**
+     * Loads a backup into a state machine.
+     *
+     * @hidden only the command line uses it
+     */
+    public static ReplayedState of(
+            final Disk disk, final SnapshotFile backup, final StateMachine stateMachine, final LongConsumer progress) {
+        return new ReplayedState(
+                disk,
+                LogReplay.of(disk, backup.path(), stateMachine),
+                backup.head().writer(),
+                progress);
+    }
+
+    /**
+     * Makes {@link #write} add this number to the index of the backup.
+     *
+     * @hidden only the command line uses it
+     */
+    public void skipEntries(final long count) {
+        skippedEntries = count;
     }
 
     /** Returns the index of the last entry in the state. */
@@ -105,6 +130,7 @@ public final class ReplayedState implements AutoCloseable {
         if (state == null) {
             throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
         }
+        state.skipEntries(skippedEntries);
         final SnapshotAgent agent = new SnapshotAgent(store, () -> {});
         agent.offer(state);
         SnapshotResult result = agent.poll();

@@ -6,7 +6,6 @@ import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.node.NodeRestore;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner; blocks on the disk.
  */
 final class ArchiveRestore {
-    private static final String TEMPORARY = ".restoring-backup";
-
     private final Disk disk;
     private final PrintWriter err;
     private final ArchiveBackup archive;
@@ -59,11 +56,10 @@ final class ArchiveRestore {
             final @Nullable Long index,
             final Path place,
             final Function<Path, T> action) {
-        final Path backup = place.resolveSibling(place.getFileName() + TEMPORARY);
-        if (disk.isTaken(backup)) {
-            throw new ClusterException(
-                    "an earlier restore did not finish: file=" + backup + "; delete it and try again");
-        }
+        return TemporaryBackup.with(disk, place, ".restoring-backup", backup -> write(time, index, backup), action);
+    }
+
+    private void write(final @Nullable Instant time, final @Nullable Long index, final Path backup) {
         try (ReplayedState state = replay(time, index)) {
             if (time != null) {
                 noteLaterWrites(state, time);
@@ -72,11 +68,6 @@ final class ArchiveRestore {
                 err.println("note: the last write in this state is from " + Instant.ofEpochMilli(state.timeMs()));
             }
             state.write(backup);
-        }
-        try {
-            return action.apply(backup);
-        } finally {
-            delete(backup);
         }
     }
 
@@ -103,14 +94,6 @@ final class ArchiveRestore {
     private static int stepMs() {
         try (KvStateMachine store = new KvStateMachine()) {
             return store.timeStepMs();
-        }
-    }
-
-    private void delete(final Path backup) {
-        try {
-            disk.delete(backup);
-        } catch (final IOException e) {
-            throw new ClusterException("a temporary file cannot be deleted: file=" + backup + ", cause=" + e, e);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.node.NodeRestore;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
@@ -259,7 +260,9 @@ public final class BackupProgram {
                             names = "--at-index",
                             paramLabel = "INDEX",
                             description = "The last log entry to take from an archive, instead of a time.")
-                    final @Nullable Long index) {
+                    final @Nullable Long index,
+            @Mixin final RevisionBump bump) {
+        bump.check();
         if (time != null && index != null) {
             throw new IllegalArgumentException("--at and --at-index cannot be used together; give only one of them");
         }
@@ -274,17 +277,35 @@ public final class BackupProgram {
                             absolute(source),
                             clusterId,
                             spec.commandLine().getErr())
-                    .withBackup(time, index, place, backup -> restore(backup, target, clusterId, size));
+                    .withBackup(time, index, place, backup -> restore(backup, target, clusterId, size, bump));
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
             throw new IllegalArgumentException("a backup contains the state of only one point in time: file=" + file
                     + "; leave out --at and --at-index, or restore from an archive (setting archive.dir)");
         }
-        return restore(file, target, clusterId, size);
+        return restore(file, target, clusterId, size, bump);
     }
 
-    private int restore(final Path backup, final Path target, final long clusterId, final int size) {
+    private int restore(
+            final Path backup, final Path target, final long clusterId, final int size, final RevisionBump bump) {
+        if (!bump.isWanted()) {
+            final int exitCode = createCluster(backup, target, clusterId, size);
+            spec.commandLine().getErr().println(RevisionBump.WARNING);
+            return exitCode;
+        }
+        final Path place = ClusterRestore.requirePlace(disk, target, size);
+        final SnapshotFile file = ClusterRestore.verify(disk, backup, progress());
+        NodeRestore.requireNewCluster(file, clusterId);
+        return TemporaryBackup.with(
+                disk,
+                place,
+                ".restoring-bumped",
+                bumped -> bump.write(disk, file, bumped, progress()),
+                bumped -> createCluster(bumped, target, clusterId, size));
+    }
+
+    private int createCluster(final Path backup, final Path target, final long clusterId, final int size) {
         final ClusterProcesses cluster =
                 ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
