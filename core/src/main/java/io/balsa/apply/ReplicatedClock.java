@@ -26,14 +26,21 @@ final class ReplicatedClock implements Timers {
     private final TimerQueue timers = new TimerQueue();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder entry = new TimeEntryDecoder();
-    private final long maxTimers =
-            Math.max(StateMemory.limitBytes(), Runtime.getRuntime().maxMemory()) / BYTES_PER_TIMER;
+    private final long maxTimers;
     private long timeMs;
     private long expiryTerm;
     private boolean hasWarned;
 
     /** @param stateMachine gets the clock if it is a {@link TimedStateMachine} */
     ReplicatedClock(final StateMachine stateMachine, final MachineCalls calls) {
+        this(
+                stateMachine,
+                calls,
+                Math.max(StateMemory.limitBytes(), Runtime.getRuntime().maxMemory()) / BYTES_PER_TIMER);
+    }
+
+    ReplicatedClock(final StateMachine stateMachine, final MachineCalls calls, final long maxTimers) {
+        this.maxTimers = maxTimers;
         machine = stateMachine instanceof TimedStateMachine timed ? timed : null;
         this.calls = calls;
         if (machine != null) {

@@ -224,6 +224,22 @@ class ReplicatedClockTest {
                 .hasMessageEndingWith("Start it with the release that the other nodes run");
     }
 
+    @Test
+    void shouldHaveRoomOnlyBelowTheLimitOfTimers() {
+        final Replica machine = new Replica();
+        final ReplicatedClock clock = new ReplicatedClock(machine, new MachineCalls(machine), 2);
+        final PagedArray timers = new PagedArray();
+        timers.ensureLongs(4);
+        for (int i = 0; i < 4; i++) {
+            timers.putLong(i, 100 + i);
+        }
+
+        clock.restore(1, timers, 2);
+        assertThat(clock.hasRoom()).isFalse();
+        clock.restore(1, timers, 1);
+        assertThat(clock.hasRoom()).isTrue();
+    }
+
     private void command(final String text) {
         sequence++;
         log.command(session, sequence, sequence - 1, text);

@@ -180,6 +180,36 @@ class KvLeaseTest {
         }
     }
 
+    @Test
+    void shouldWalkThroughChosenIdsOnlyInOldVersions() {
+        assertThat(idAfterChosenIds(KvRequestLayout.SCATTERED_IDS_SINCE - 1)).isEqualTo(200);
+        assertThat(idAfterChosenIds(KvRequestLayout.SCATTERED_IDS_SINCE)).isGreaterThan(Long.MAX_VALUE / 2);
+    }
+
+    private static long idAfterChosenIds(final int version) {
+        try (KvHarness store = new KvHarness()) {
+            store.raiseVersion(version);
+            for (int id = 100; id < 200; id++) {
+                store.apply(KvLeaseLayout.grant(id, TTL_MS));
+            }
+            store.apply(KvLeaseLayout.grant(0, TTL_MS));
+            return KvLeaseLayout.granted(store.responseBytes()).id();
+        }
+    }
+
+    @Test
+    void shouldKeepTheOwnerWhenALeaseIsExtendedOrRenewed() throws IOException {
+        final long lease = client.grantLease(Duration.ofMillis(TTL_MS)).id();
+        kv.machine.parts().store.leases().put(lease, TTL_MS, 0, 42);
+
+        kv.timers.jump(kv.machine, 2 * TTL_MS);
+        kv.timers.jump(kv.machine, 2_000);
+        client.renewLease(lease);
+
+        assertThat(kv.machine.parts().store.leases().owner(lease)).isEqualTo(42);
+        assertThat(hashOfSnapshot()).isEqualTo(kv.machine.stateHash());
+    }
+
     private long hashOfSnapshot() throws IOException {
         final MemorySnapshot bytes = new MemorySnapshot();
         try (StateSnapshot snapshot = kv.machine.beginSnapshot();

@@ -24,6 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a store that is out of memory. It rejects writes before they enter the log, and still serves reads and deletes. */
 class StoreMemoryTest {
@@ -77,13 +79,8 @@ class StoreMemoryTest {
     /** The replaced values stay in the history. Compaction must work when the store is full, and must make room. */
     @Test
     void shouldAcceptWritesAgainAfterCompactionWhenHistoryFillsTheMemory() {
-        final AtomicReference<KvStateMachine> filled = new AtomicReference<>();
-        final StoreRoom room = new StoreRoom(
-                () -> 10 * MEGABYTE - Objects.requireNonNull(filled.get()).reservedBytes(), MEGABYTE);
-        try (KvHarness kv = new KvHarness(VALUE_BYTES * 2, room)) {
-            filled.set(kv.machine);
+        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
             final KvClient client = KvHistoryTest.clientOf(kv);
-            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
             client.limitHistory(HistoryLimits.EVERYTHING);
             final byte[] put =
                     KvTxn.create().then(KvPut.of(key(1), new byte[VALUE_BYTES])).toCommand();
@@ -108,14 +105,9 @@ class StoreMemoryTest {
     /** With history, a delete of a small record needs more memory than it frees. If all were accepted, they could exhaust all nodes. */
     @Test
     void shouldRejectDeletesUntilCompactionWhenTheirHistoryWouldExceedTheMemory() {
-        final AtomicReference<KvStateMachine> filled = new AtomicReference<>();
         final int memory = 10 * MEGABYTE;
-        final StoreRoom room = new StoreRoom(
-                () -> memory - Objects.requireNonNull(filled.get()).reservedBytes(), MEGABYTE);
-        try (KvHarness kv = new KvHarness(VALUE_BYTES, room)) {
-            filled.set(kv.machine);
+        try (KvHarness kv = limitedTo(memory)) {
             final KvClient client = KvHistoryTest.clientOf(kv);
-            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
             client.limitHistory(HistoryLimits.EVERYTHING);
             int count = 0;
             while (canTake(kv.machine, KvRequestLayout.PUT, 1, 0)) {
@@ -156,6 +148,93 @@ class StoreMemoryTest {
             client.compact(client.state().revision());
             assertThat(canTake(kv.machine, KvRequestLayout.DELETE, 0, 0)).isTrue();
         }
+    }
+
+    /** If only every other value is deleted, the free memory may be of no use for values of another size. */
+    @ParameterizedTest
+    @CsvSource({"1000, 8000, 1, 4", "8000, 1000, 1, 4", "8000, 8000, 2, 3", "8000, 1000, 2, 0", "1000, 8000, 2, 0"})
+    void shouldReuseMemoryWithinTheLimitWhenTheSizeOfValuesChanges(
+            final int first, final int second, final int stride, final int reusedMegabytes) {
+        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
+            final int count = fill(kv, 0, first);
+            for (int i = 0; i < count; i += stride) {
+                kv.delete("key " + i);
+            }
+
+            assertThat(fill(kv, count, second) * second).isGreaterThanOrEqualTo(reusedMegabytes * MEGABYTE);
+            assertThat(kv.machine.reservedBytes()).isLessThanOrEqualTo(10 * MEGABYTE);
+        }
+    }
+
+    @Test
+    void shouldAcceptALargePutAtOnceWhenSmallChangesWereCompacted() {
+        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
+            final KvClient client = KvHistoryTest.clientOf(kv);
+            client.limitHistory(HistoryLimits.EVERYTHING);
+            while (canTake(kv.machine, KvRequestLayout.PUT, 1_000, 0)) {
+                client.put(key(1), new byte[1_000]);
+            }
+
+            client.compact(client.state().revision());
+
+            assertThat(canTake(kv.machine, KvRequestLayout.PUT, MEGABYTE, 0)).isTrue();
+        }
+    }
+
+    @Test
+    void shouldCountTheTimersOfExistingAndPendingLeases() {
+        try (KvHarness kv = limitedTo(4 * MEGABYTE)) {
+            final UnsafeBuffer grant = new UnsafeBuffer(KvLeaseLayout.grant(0, 1_000));
+            assertThat(kv.machine.canTake(grant, 0, grant.capacity(), MEGABYTE / 2))
+                    .isFalse();
+
+            final int count = fillWithLeases(kv);
+
+            assertThat(count * 200L + kv.machine.parts().store.usedBytes())
+                    .isBetween(2L * MEGABYTE, 3L * MEGABYTE + 20_000);
+            assertThat(canTake(kv, KvLeaseLayout.renew(1))).isTrue();
+            assertThat(canTake(kv, KvLeaseLayout.revoke(1))).isTrue();
+        }
+    }
+
+    @Test
+    void shouldGrantOnlyAFewLeasesWhenAllFreeMemoryIsInThePagesOfTheStore() {
+        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
+            fill(kv, 0, 8_000);
+            kv.apply(KvTxn.create().then(KvDelete.of(KvRange.all())).toCommand());
+
+            assertThat(fillWithLeases(kv)).isEqualTo(MEGABYTE / 4 / 200);
+            assertThat(log.linesWith("no memory for more leases")).hasSize(1);
+        }
+    }
+
+    @Test
+    void shouldRejectWritesWhenThePagesNeedTooMuchHeap() {
+        try (KvHarness kv = new KvHarness(VALUE_BYTES, new StoreRoom(() -> 1L << 40, MEGABYTE, 64_000))) {
+            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+
+            assertThat(fill(kv, 0, 8_000)).isBetween(300, 500);
+            assertThat(log.linesWith("-Xmx")).hasSize(1);
+        }
+    }
+
+    private static KvHarness limitedTo(final int bytes) {
+        final AtomicReference<KvStateMachine> filled = new AtomicReference<>();
+        final KvHarness kv = new KvHarness(
+                VALUE_BYTES * 2,
+                new StoreRoom(() -> bytes - Objects.requireNonNull(filled.get()).reservedBytes(), MEGABYTE));
+        filled.set(kv.machine);
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        return kv;
+    }
+
+    private static int fillWithLeases(final KvHarness kv) {
+        final byte[] grant = KvLeaseLayout.grant(0, 1_000);
+        int count = 0;
+        for (; canTake(kv, grant); count++) {
+            kv.apply(grant);
+        }
+        return count;
     }
 
     private static boolean canTake(final KvHarness kv, final byte[] command) {
@@ -252,6 +331,15 @@ class StoreMemoryTest {
             }
             require(node.failure() == null, "failure=" + node.failure());
         }
+    }
+
+    /** Adds keys until the store is full, and returns their number. */
+    private static int fill(final KvHarness kv, final int firstKey, final int valueLength) {
+        int count = 0;
+        for (; canTake(kv.machine, KvRequestLayout.PUT, valueLength, 0); count++) {
+            kv.put("key " + (firstKey + count), "v".repeat(valueLength));
+        }
+        return count;
     }
 
     private static void fill(final KvClient client) {

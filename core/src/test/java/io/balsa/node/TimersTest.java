@@ -8,6 +8,10 @@ import io.balsa.client.ClientException;
 import io.balsa.disk.Disk;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.WatchedDisk;
+import io.balsa.kv.KvClient;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.KvTxn;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.TimedStateMachine;
@@ -21,6 +25,7 @@ import io.balsa.typed.TypedClient;
 import io.balsa.typed.TypedStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -239,6 +244,41 @@ class TimersTest {
             for (int i = 1; i < steps.size(); i++) {
                 assertThat(steps.get(i) - steps.get(i - 1)).isGreaterThanOrEqualTo(1_000);
             }
+        }
+    }
+
+    /** Otherwise the store takes the time for an outage, and extends all leases. That takes long, too, so the leases would never end. */
+    @Test
+    void shouldKeepSettingTheClockWhileManyLeasesEnd() {
+        final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
+        final Environment environment = new MachineEnvironment(new SimDisk(), SystemNanoClock.INSTANCE) {
+            @Override
+            public long timeMs() {
+                return timeMs.get();
+            }
+        };
+        final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
+                .set(NodeSetting.APPLY_BATCH, 1)
+                .build();
+        final KvStateMachine store = new KvStateMachine();
+        try (RaftNode node = RaftNode.launch(environment, config, store, FatalErrorPolicy.log());
+                KvClient client = KvClient.open(ClientConfig.of(config.self().clientAddress()))) {
+            Spin.until(() -> node.status().commandVersion() == store.commandVersion());
+            for (byte key = 0; key < 20; key++) {
+                final long lease = client.grantLease(Duration.ofMillis(1)).id();
+                client.transact(KvTxn.create()
+                        .then(KvPut.of(new byte[] {key}, new byte[0]).lease(lease)));
+            }
+            final long index = client.put(new byte[2], new byte[0]).version();
+            final long revision = client.state().revision();
+            // All leases together take less than the second after which the store has its next timer.
+            store.listen(changed -> timeMs.addAndGet(30));
+
+            timeMs.addAndGet(200);
+
+            Spin.until(() -> store.revision() == revision + 20);
+            Spin.until(() -> node.appliedIndex() > index + 1);
+            assertThat(client.leases()).isEmpty();
         }
     }
 

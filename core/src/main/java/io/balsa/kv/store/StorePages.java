@@ -12,6 +12,8 @@ import java.util.List;
 public final class StorePages implements AutoCloseable {
     /** Heap for the buffer object of a page, and for its elements in the tables of the store and of a snapshot. */
     private static final int HEAP_BYTES_PER_PAGE = 64;
+    /** Additional heap for the summary of a page of a tree or of the history. */
+    private static final long HEAP_BYTES_PER_SUMMARY = 128;
 
     private final FramePool pool = new FramePool();
     private final PageArena pages = new PageArena(pool, PageLayout.PAGE_LENGTH);
@@ -55,7 +57,8 @@ public final class StorePages implements AutoCloseable {
 
     /** Returns how many more bytes of pages the store can allocate before the objects of all its pages need this much heap. */
     public long growthWithin(final long heapBytes) {
-        return (heapBytes / HEAP_BYTES_PER_PAGE - pool.bufferCount()) * ValueChain.PAGE_LENGTH;
+        final long leftBytes = heapBytes - pages.usedPages() * HEAP_BYTES_PER_SUMMARY;
+        return (leftBytes / HEAP_BYTES_PER_PAGE - pool.bufferCount()) * ValueChain.PAGE_LENGTH;
     }
 
     /** @throws IllegalStateException when the previous snapshot is not closed */
