@@ -33,6 +33,11 @@ public final class AdministratorCheck {
         return apply.appliedTerm() == term;
     }
 
+    /** Returns whether the rights are at least as new as all rights that this node has enforced, see {@link RightsGuard}. */
+    public boolean areRightsTrusted() {
+        return apply.rights().areRightsTrusted();
+    }
+
     /**
      * Returns why a client may not administer the cluster, or null if it may. Call this only if {@link #isPossible} returns true.
      *

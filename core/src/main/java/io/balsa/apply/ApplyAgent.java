@@ -55,6 +55,7 @@ public final class ApplyAgent implements Agent {
     private final CommandEntries commandEntries;
     private final SessionEntries sessionEntries;
     private final SessionUsers users;
+    private final RightsGuard rights;
     private final SessionCalls sessionCalls;
     private final SessionEvents events;
     private final EventSender eventSender;
@@ -107,6 +108,7 @@ public final class ApplyAgent implements Agent {
         reply = new PendingReply(egress, response.bytes(), gatewayId);
         commandEntries = new CommandEntries(sessions, calls, version, clock, response, reply, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
+        rights = new RightsGuard(stateMachine, sessions, version, this::appliedIndex);
         sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
         eventSender = new EventSender(
                 sessions, events, egress, stateMachine instanceof SessionStateMachine ? maxResponseLength : 0);
@@ -132,6 +134,7 @@ public final class ApplyAgent implements Agent {
             throw new IllegalArgumentException(
                     "commit index decreases: index=" + index + ", commitIndex=" + commitIndex.getPlain());
         }
+        rights.onCommit(index);
         commitIndex.setRelease(index);
     }
 
@@ -194,6 +197,11 @@ public final class ApplyAgent implements Agent {
     /** Returns the object that knows the user of each session and connection. */
     public SessionUsers users() {
         return users;
+    }
+
+    /** Returns the object that keeps the rights of the state machine in force. */
+    public RightsGuard rights() {
+        return rights;
     }
 
     /** Returns the object that checks whether a client may administer the cluster. */
@@ -390,6 +398,10 @@ public final class ApplyAgent implements Agent {
         final long untilIndex = Math.min(commitIndex.getAcquire(), hashes.nextIndex());
         limit.begin();
         while (limit.isOpen() && reply.isSent() && (isInEntry || cursor.tryNext(untilIndex))) {
+            if (!isInEntry && rights.mustWait(cursor)) {
+                cursor.seek(cursor.index());
+                break;
+            }
             applyEntry();
             limit.onDone();
         }

@@ -215,6 +215,12 @@ public final class SessionTable {
         return sessionById.containsKey(sessionId);
     }
 
+    /** Returns whether a session is open, and has applied no command with this or a later sequence number. */
+    boolean isNew(final long sessionId, final long sequence) {
+        final Session session = sessionById.get(sessionId);
+        return session != null && sequence > session.lastSequence();
+    }
+
     /** Sets the owner of a session, if it is open. */
     void own(final long sessionId, final @Nullable String owner) {
         final Session session = sessionById.get(sessionId);

@@ -33,10 +33,7 @@ public final class CommandOrder {
      */
     public boolean mayFollow(final long connectionId, final long sessionId, final long ackedSequence, final long term) {
         final Stream stream = streamOf(connectionId, sessionId);
-        if (stream.term != term) {
-            stream.term = term;
-            stream.gapEnd = stream.last;
-        }
+        stream.enter(term);
         return ackedSequence >= stream.gapEnd;
     }
 
@@ -44,6 +41,20 @@ public final class CommandOrder {
     public void onTaken(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);
+    }
+
+    /**
+     * Returns an index before which all earlier connections of the session have appended their commands.
+     *
+     * @param nextIndex the index that the next entry will get; the first call for a connection in a term returns it, and so do later calls
+     */
+    public long startIndex(final long connectionId, final long sessionId, final long term, final long nextIndex) {
+        final Stream stream = streamOf(connectionId, sessionId);
+        stream.enter(term);
+        if (stream.startIndex == 0) {
+            stream.startIndex = nextIndex;
+        }
+        return stream.startIndex;
     }
 
     /** Records that a command was rejected. */
@@ -78,6 +89,16 @@ public final class CommandOrder {
         private long last;
         /** The highest sequence that may be missing from the log; 0 if none. */
         private long gapEnd;
+        /** See {@link CommandOrder#startIndex}; 0 if not set in this term. */
+        private long startIndex;
+
+        private void enter(final long leaderTerm) {
+            if (term != leaderTerm) {
+                term = leaderTerm;
+                gapEnd = last;
+                startIndex = 0;
+            }
+        }
 
         private void begin(final long newConnectionId, final long newSessionId) {
             connectionId = newConnectionId;

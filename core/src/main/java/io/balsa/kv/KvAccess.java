@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.Timers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -17,34 +19,62 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a request may be executed, and keeps the users, their rights and their tokens.
  *
- * <p>While the rights are not enabled, this decision costs only one comparison per request.
+ * <p>While the rights are not enabled, this decision costs only a few comparisons per request.
  *
  * <p>Threading: the state machine's thread.
  */
 final class KvAccess {
     private static final UnsafeBuffer RIGHTS = new UnsafeBuffer("rights".getBytes(UTF_8));
+    /** Key in the store's system map. It exists while the strict policy is on. */
+    private static final UnsafeBuffer STRICT = new UnsafeBuffer("strict".getBytes(UTF_8));
+    /**
+     * Id of the timer that removes expired tokens. Without it, the clock of an idle cluster would stand still, and reads could use a token
+     * forever. If a client chooses this id for a lease, the lease has the timer until it ends.
+     */
+    private static final long TOKEN_TIMER = Long.MIN_VALUE + 0x746f6b656e73L;
 
     private final RevisionStore store;
     private final KvRequest request;
     private final KvReads reads;
     private final KvTokens tokens;
     private final KvPermits permits;
-    private KvRights rights = KvRights.NONE;
+    private final @Nullable Timers timers;
+    private KvCallers callers;
+    private boolean isStrict;
     /** The user of the current request; empty if the request needs no user. */
     private String currentUser = "";
 
-    KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads) {
+    KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads, final @Nullable Timers timers) {
+        this.timers = timers;
         this.store = store;
         this.request = request;
         this.reads = reads;
         tokens = new KvTokens(store.system());
         permits = new KvPermits(store, request);
+        callers = new KvCallers(KvRights.NONE, 0, tokens);
     }
 
     /** Reads the rights from the store. Called after a snapshot was loaded. */
     void reload() {
         final byte[] bytes = storedRights();
-        rights = bytes.length == 0 ? KvRights.NONE : KvRights.decode(ByteBuffer.wrap(bytes));
+        tokens.reload();
+        callers = new KvCallers(
+                bytes.length == 0 ? KvRights.NONE : KvRights.decode(ByteBuffer.wrap(bytes)), version(), tokens);
+        isStrict = store.system().seek(STRICT, 0, STRICT.capacity());
+    }
+
+    KvCallers callers() {
+        return callers;
+    }
+
+    /** Returns whether a command, which may be invalid, may change what clients may do. */
+    static boolean changesRights(final DirectBuffer command, final int offset, final int length) {
+        final int wrapperLength = KvRequestLayout.HEADER_LENGTH + KvLogin.TOKEN_LENGTH;
+        int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
+        if (operation == KvRequestLayout.AS_USER && length > wrapperLength) {
+            operation = KvRequestLayout.operation(command, offset + wrapperLength);
+        }
+        return operation == KvRequestLayout.CHANGE_RIGHTS || operation == KvRequestLayout.SET_STRICT;
     }
 
     /**
@@ -55,8 +85,11 @@ final class KvAccess {
      * @return {@link KvStatus#OK}, or the reason for the rejection
      */
     KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {
+        if (request.operation() == KvRequestLayout.REFUSED) {
+            return KvDenials.statusOf(request.argument());
+        }
         final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
-        if (!hasToken && !rights.isEnabled()) {
+        if (!hasToken && !callers.isEnabled()) {
             return KvStatus.OK;
         }
         currentUser = "";
@@ -75,7 +108,11 @@ final class KvAccess {
         if (request.operation() == KvRequestLayout.AS_USER) {
             return KvStatus.MALFORMED;
         }
-        if (!rights.isEnabled() || (isQuery && Arrays.equals(token, KvLogin.OF_THIS_PROCESS))) {
+        if (!isQuery && version >= KvRequestLayout.STRICT_ACCESS_SINCE) {
+            tokens.extend(token, nowMs);
+            keepTimer();
+        }
+        if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogin.OF_THIS_PROCESS))) {
             return KvStatus.OK;
         }
         final @Nullable String user = tokens.userOf(token, nowMs);
@@ -86,16 +123,44 @@ final class KvAccess {
     }
 
     private KvStatus admit(final String certified) {
-        return isUser(certified) ? permit(certified) : KvStatus.USER_REQUIRED;
+        return callers.isUser(certified) ? permit(certified) : KvStatus.USER_REQUIRED;
     }
 
     private KvStatus permit(final String user) {
         currentUser = user;
-        return permits.allows(rights, user) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+        return permits.allows(callers.rights(), user, isStrict) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
     }
 
-    private boolean isUser(final String name) {
-        return !name.isEmpty() && rights.users().containsKey(name);
+    /** Returns whether the sender of the current request may read all keys. */
+    boolean seesEverything() {
+        return !callers.isEnabled()
+                || currentUser.isEmpty()
+                || callers.rights().allows(currentUser, KvRange.all(), false);
+    }
+
+    /** Returns the owner for a lease that the current command creates, 0 for none. */
+    long owner(final int version) {
+        return callers.isEnabled() && version >= KvRequestLayout.STRICT_ACCESS_SINCE
+                ? KvPermits.ownerId(currentUser)
+                : 0;
+    }
+
+    /** Handles an expired timer. Returns false if it is not the timer of the tokens. */
+    boolean tryExpire(final long timerId, final long nowMs) {
+        if (timerId != TOKEN_TIMER || store.leases().exists(timerId)) {
+            return false;
+        }
+        tokens.removeExpired(nowMs);
+        keepTimer();
+        return true;
+    }
+
+    private void keepTimer() {
+        if (timers != null
+                && timers.expiryMs(TOKEN_TIMER) == Timers.NOT_SCHEDULED
+                && tokens.nextExpiryMs() != Timers.NOT_SCHEDULED) {
+            timers.schedule(TOKEN_TIMER, tokens.nextExpiryMs());
+        }
     }
 
     /** Returns the user that a token belongs to, or null if the token is not valid. */
@@ -109,32 +174,41 @@ final class KvAccess {
      * needs the role root.
      */
     void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
-        if (!rights.isEnabled()) {
+        if (!callers.isEnabled()) {
             return;
         }
-        final String user = token.length == 0 && isUser(certified) ? certified : tokens.userOf(token, nowMs);
+        final String user = token.length == 0 && callers.isUser(certified) ? certified : tokens.userOf(token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
         }
-        if (!rights.isRoot(user)) {
+        if (!callers.rights().isRoot(user)) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + ": user=" + user);
         }
     }
 
-    void login(final long nowMs, final ResponseWriter response) {
-        final byte[] value = value();
-        final int nameOffset = KvLogin.TOKEN_LENGTH + KvPassword.KEY_LENGTH;
-        final String name = new String(value, nameOffset, value.length - nameOffset, UTF_8);
-        final KvRights.User user = rights.users().get(name);
-        final KvPassword password = user == null ? null : user.password();
-        final byte[] key = Arrays.copyOfRange(value, KvLogin.TOKEN_LENGTH, nameOffset);
-        if (password == null || !password.accepts(key)) {
+    void login(final CommittedCommand command, final ResponseWriter response) {
+        final String name = callers.provenUser(request.buffer(), request.valueOffset(), request.valueLength());
+        if (name == null) {
             reads.answer(response, KvStatus.WRONG_PASSWORD);
             return;
         }
-        tokens.add(Arrays.copyOf(value, KvLogin.TOKEN_LENGTH), name, nowMs);
+        tokens.add(Arrays.copyOf(value(), KvLogin.TOKEN_LENGTH), name, command.timeMs());
+        if (command.version() >= KvRequestLayout.STRICT_ACCESS_SINCE) {
+            keepTimer();
+        }
+        reads.answer(response, KvStatus.OK);
+    }
+
+    /** Turns the strict policy on or off. It is stored apart from the rights, because clients that do not know it replace all rights. */
+    void setStrict(final ResponseWriter response) {
+        isStrict = request.argument() == 1;
+        if (isStrict) {
+            store.system().put(STRICT, 0, STRICT.capacity(), STRICT, 0, 0, 1);
+        } else if (store.system().seek(STRICT, 0, STRICT.capacity())) {
+            store.system().remove();
+        }
         reads.answer(response, KvStatus.OK);
     }
 
@@ -144,8 +218,7 @@ final class KvAccess {
      */
     void salt(final ResponseWriter response) {
         final byte[] name = value();
-        final KvRights.User user = rights.users().get(new String(name, UTF_8));
-        final KvPassword password = user == null ? null : user.password();
+        final KvPassword password = callers.rights().passwordOf(new String(name, UTF_8));
         final byte[] salt = password == null
                 ? KvPassword.hash(ByteBuffer.allocate(KvPassword.KEY_LENGTH + name.length)
                         .put(KvPassword.hash(storedRights()))
@@ -179,7 +252,7 @@ final class KvAccess {
             reads.answer(response, KvStatus.MALFORMED);
             return;
         }
-        final KvRights old = rights;
+        final KvRights old = callers.rights();
         tokens.removeUsers(name -> !Objects.equals(passwordOf(old, name), passwordOf(changed, name)));
         store.system()
                 .put(
@@ -190,11 +263,11 @@ final class KvAccess {
                         request.valueOffset(),
                         request.valueLength(),
                         version() + 1);
-        rights = changed;
+        callers = new KvCallers(changed, version(), tokens);
         KvResultWriter.answer(response, KvStatus.OK, version());
     }
 
-    /** Answers with the rights and their version. */
+    /** Answers with the rights and their version. The flag of the header says whether the policy is strict. */
     void describe(final ResponseWriter response) {
         describe(storedRights(), response);
     }
@@ -204,7 +277,7 @@ final class KvAccess {
      * response contains no users or roles.
      */
     void describeOwn(final ResponseWriter response) {
-        describe((rights.isEnabled() ? rights.of(currentUser) : KvRights.NONE).encode(), response);
+        describe((callers.isEnabled() ? callers.rights().of(currentUser) : KvRights.NONE).encode(), response);
     }
 
     private void describe(final byte[] bytes, final ResponseWriter response) {
@@ -212,14 +285,13 @@ final class KvAccess {
             throw new CommandRejectedException("the rights do not fit into a response: length=" + bytes.length
                     + "; raise max.response.bytes on all nodes");
         }
-        KvResultWriter.answer(response, KvStatus.OK, version());
+        KvResultLayout.putHeader(response.buffer(), KvStatus.OK, isStrict, 0, version());
         response.buffer().putBytes(KvResultLayout.HEADER_LENGTH, bytes);
         response.length(KvResultLayout.HEADER_LENGTH + bytes.length);
     }
 
     private static @Nullable DirectBuffer passwordOf(final KvRights rights, final String name) {
-        final KvRights.User user = rights.users().get(name);
-        final KvPassword password = user == null ? null : user.password();
+        final KvPassword password = rights.passwordOf(name);
         return password == null ? null : new UnsafeBuffer(password.verifier());
     }
 

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class KvLock implements AutoCloseable {
+    /** Time between two reads of a client that waits without a watch. */
+    private static final long POLL_NS = 100_000_000;
+
     private final KvClient client;
     private final KvRange key;
     private final long token;
@@ -77,17 +80,36 @@ public final class KvLock implements AutoCloseable {
                 checkKey(newest, key, token);
                 return true;
             }
-            final CountDownLatch changed = new CountDownLatch(1);
-            final KvRange previous = KvRange.key(older.records().get(0).key());
-            final KvWatch watch = client.watch(previous, older.revision() + 1, new Wakeup(changed));
-            try {
-                if (!changed.await(endNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    return false;
-                }
-            } finally {
-                watch.close();
+            if (!awaitChange(client, KvRange.key(older.records().get(0).key()), older.revision() + 1, endNs)) {
+                return false;
             }
         }
+    }
+
+    /** Waits until a key may have changed. Returns false if {@code endNs} is reached first. */
+    private static boolean awaitChange(
+            final KvClient client, final KvRange key, final long fromRevision, final long endNs)
+            throws InterruptedException {
+        final CountDownLatch changed = new CountDownLatch(1);
+        try (KvWatch watch = tryWatch(client, key, fromRevision, new Wakeup(changed))) {
+            final long leftNs = endNs - System.nanoTime();
+            final long waitNs = watch != null ? leftNs : Math.min(leftNs, POLL_NS);
+            return changed.await(waitNs, TimeUnit.NANOSECONDS) || waitNs < leftNs;
+        }
+    }
+
+    /** Starts a watch. Returns null if the store keeps no history, and the user may not turn it on. */
+    private static @Nullable KvWatch tryWatch(
+            final KvClient client, final KvRange key, final long fromRevision, final KvWatcher watcher) {
+        if (!client.reading(ReadMode.LINEARIZABLE).state().limits().keepSomething()
+                && !mayDoEverything(client.users().readOwn())) {
+            return null;
+        }
+        return client.watch(key, fromRevision, watcher);
+    }
+
+    private static boolean mayDoEverything(final KvRights own) {
+        return own.users().keySet().stream().allMatch(own::isRoot);
     }
 
     /** Wakes the waiting thread at the first change of a key. */

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class KvLogin {
     /** Length of a token in bytes. */
-    static final int TOKEN_LENGTH = 16;
+    public static final int TOKEN_LENGTH = 16;
     /** Token that gives a query all rights. Only the nodes that run in this process accept it. */
     static final byte[] OF_THIS_PROCESS = newToken();
 
@@ -56,6 +56,17 @@ public final class KvLogin {
         return token;
     }
 
+    /**
+     * Returns the data to store for a user's password. If the user already has this password, the data stays the same, so the user's logins
+     * continue. Tools that set the same password again and again would otherwise end them.
+     */
+    public static KvPassword password(final KvRights rights, final String name, final String password) {
+        final KvPassword old = rights.passwordOf(name);
+        return old != null && old.accepts(KvPassword.key(password, old.salt(), old.iterations()))
+                ? old
+                : KvPassword.of(password);
+    }
+
     /** Wraps a command or query, so that it is executed with the rights of the token's user. */
     public static byte[] asUser(final byte[] token, final byte[] request) {
         final byte[] wrapped = new byte[KvRequestLayout.HEADER_LENGTH + token.length + request.length];
@@ -67,22 +78,27 @@ public final class KvLogin {
     }
 
     /**
-     * Wraps a query, so that any node in this process executes it with all rights. A caller that acts for a user must check that user's
-     * rights itself.
+     * Wraps a query, so that any node in this process executes it with all rights. Never use this for a request of a
+     * client.
      */
     public static byte[] asThisProcess(final byte[] query) {
         return asUser(OF_THIS_PROCESS, query);
     }
 
     static byte[] request(final int operation, final byte[] value) {
+        return request(operation, 0, value);
+    }
+
+    static byte[] request(final int operation, final long argument, final byte[] value) {
         final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + value.length];
         final UnsafeBuffer buffer = new UnsafeBuffer(request);
-        KvRequestLayout.putHeader(buffer, 0, operation, 0, value.length, 0);
+        KvRequestLayout.putHeader(buffer, 0, operation, 0, value.length, argument);
         buffer.putBytes(KvRequestLayout.HEADER_LENGTH, value);
         return request;
     }
 
-    private static byte[] newToken() {
+    /** Returns a random token, which belongs to no user yet. */
+    public static byte[] newToken() {
         final byte[] token = new byte[TOKEN_LENGTH];
         new SecureRandom().nextBytes(token);
         return token;

@@ -53,10 +53,12 @@ final class KvOperations {
                 transactions.apply(request.buffer(), request.valueOffset(), command.index(), response);
             case KvRequestLayout.COMPACT -> revisions.compact(response);
             case KvRequestLayout.LIMIT_HISTORY -> revisions.limitHistory(response);
-            case KvRequestLayout.LEASE_GRANT -> leases.grant(request, command, 0, response);
+            case KvRequestLayout.LEASE_GRANT ->
+                leases.grant(request, command, access.owner(command.version()), response);
             case KvRequestLayout.LEASE_REVOKE -> leases.revoke(request, response);
             case KvRequestLayout.LEASE_RENEW -> leases.renew(request, command, response);
-            case KvRequestLayout.LOGIN -> access.login(command.timeMs(), response);
+            case KvRequestLayout.LOGIN -> access.login(command, response);
+            case KvRequestLayout.SET_STRICT -> access.setStrict(response);
             case KvRequestLayout.CHANGE_RIGHTS -> access.change(response);
             case KvRequestLayout.RAISE_ALARM -> alarms.raise(request.argument(), response);
             case KvRequestLayout.DISARM_ALARM -> alarms.disarm(request.argument(), response);
@@ -84,7 +86,12 @@ final class KvOperations {
             case KvRequestLayout.SCAN -> scan.run(request, response);
             case KvRequestLayout.READ -> revisions.read(response);
             case KvRequestLayout.TRANSACTION -> transactions.query(request.buffer(), request.valueOffset(), response);
-            case KvRequestLayout.STATE -> revisions.describe(response);
+            case KvRequestLayout.STATE -> {
+                revisions.describe(response);
+                if (!access.seesEverything()) {
+                    KvState.hideSizes(response);
+                }
+            }
             case KvRequestLayout.CHANGES -> revisions.readChanges(response);
             case KvRequestLayout.LEASE -> leases.describe(request, response);
             case KvRequestLayout.LEASES -> leases.list(request, response);

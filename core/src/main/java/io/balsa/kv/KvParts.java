@@ -18,7 +18,7 @@ final class KvParts {
         final KvReads reads = new KvReads(store);
         transactions = new KvTransactions(store, reads, new KvResultWriter());
         leases = new KvLeases(store, reads, timers);
-        access = new KvAccess(store, request, reads);
+        access = new KvAccess(store, request, reads, timers);
         operations = new KvOperations(
                 request,
                 new KvKeys(store, request),

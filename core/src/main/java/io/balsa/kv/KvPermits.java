@@ -1,6 +1,11 @@
 package io.balsa.kv;
 
+import static io.balsa.kv.KvCallers.bytes;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.kv.store.RevisionStore;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,14 +22,22 @@ final class KvPermits {
     private final KvRequest request;
     private final KvItem item = new KvItem();
     private final UnsafeBuffer key = new UnsafeBuffer(new byte[KvRequestLayout.MAX_KEY_LENGTH]);
+    /** Whether the strict policy applies to the current request. */
+    private boolean isStrict;
 
     KvPermits(final RevisionStore store, final KvRequest request) {
         this.store = store;
         this.request = request;
     }
 
-    /** Returns whether a user may execute the current request. */
-    boolean allows(final KvRights rights, final String user) {
+    /** Returns the number that stands for a user in the leases that the user has created. It is never 0. */
+    static long ownerId(final String user) {
+        return ByteBuffer.wrap(KvPassword.hash(user.getBytes(UTF_8))).getLong() | 1;
+    }
+
+    /** Returns whether a user may execute the current request. An operation that is not listed here needs the role root. */
+    boolean allows(final KvRights rights, final String user, final boolean isStrictNow) {
+        isStrict = isStrictNow;
         if (rights.isRoot(user)) {
             return true;
         }
@@ -46,13 +59,29 @@ final class KvPermits {
                 rights.allows(user, range(item.wrap(request.buffer(), request.valueOffset())), false);
             case KvRequestLayout.LEASE_REVOKE -> ownsLease(rights, user, request.argument(), true);
             case KvRequestLayout.LEASE -> ownsLease(rights, user, request.argument(), false);
-            case KvRequestLayout.LIMIT_HISTORY,
-                    KvRequestLayout.CHANGE_RIGHTS,
-                    KvRequestLayout.RIGHTS,
-                    KvRequestLayout.RAISE_ALARM,
-                    KvRequestLayout.DISARM_ALARM -> false;
-            default -> true;
+            case KvRequestLayout.LEASE_RENEW -> !isStrict || ownsRenewedLeases(rights, user);
+            case KvRequestLayout.COMPACT, KvRequestLayout.LEASES -> !isStrict;
+            case KvRequestLayout.LEASE_GRANT,
+                    KvRequestLayout.LOGIN,
+                    KvRequestLayout.SALT,
+                    KvRequestLayout.STATE,
+                    KvRequestLayout.ALARMS,
+                    KvRequestLayout.OWN_RIGHTS -> true;
+            default -> false;
         };
+    }
+
+    private boolean ownsRenewedLeases(final KvRights rights, final String user) {
+        for (int at = 0; at < request.valueLength(); at += Long.BYTES) {
+            if (!ownsLease(
+                    rights,
+                    user,
+                    request.buffer().getLong(request.valueOffset() + at, ByteOrder.LITTLE_ENDIAN),
+                    true)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean allowsBlock(final KvRights rights, final String user, final int block) {
@@ -87,10 +116,14 @@ final class KvPermits {
     /**
      * Returns whether a user may read all keys of a lease, or write them if {@code isWrite} is true. There may be very many keys, and each
      * put with the lease needs this check. So when a permission covers one key, the check skips all other keys that the same permission
-     * covers.
+     * covers. Under the strict policy, a lease without keys belongs to the user who has created it.
      */
     private boolean ownsLease(final KvRights rights, final String user, final long leaseId, final boolean isWrite) {
         int length = leaseId == 0 ? 0 : store.leases().nextKey(leaseId, key, 0);
+        if (isStrict && length == 0 && leaseId != 0) {
+            final long owner = store.leases().owner(leaseId);
+            return owner == 0 || owner == ownerId(user);
+        }
         while (length > 0) {
             final byte[] end = rights.allowedTo(user, bytes(key, 0, length), isWrite);
             if (end == null) {
@@ -118,11 +151,5 @@ final class KvPermits {
                 bytes(of.buffer(), of.keyOffset(), of.keyLength()),
                 bytes(of.buffer(), of.rangeEndOffset(), of.rangeEndLength()),
                 of.isOneKey());
-    }
-
-    private static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 }

@@ -70,7 +70,10 @@ final class KvRequest {
             case KvRequestLayout.STATE, KvRequestLayout.ALARMS, KvRequestLayout.OWN_RIGHTS ->
                 check(length, keyLength == 0 && valueLength == 0 && argument == 0);
             case KvRequestLayout.LEASE_GRANT -> check(length, keyLength == 0 && valueLength == Long.BYTES);
-            case KvRequestLayout.LEASE_REVOKE -> check(length, keyLength == 0 && valueLength == 0);
+            case KvRequestLayout.SET_STRICT ->
+                check(length, keyLength == 0 && valueLength == 0 && (argument == 0 || argument == 1));
+            case KvRequestLayout.LEASE_REVOKE, KvRequestLayout.REFUSED ->
+                check(length, keyLength == 0 && valueLength == 0);
             case KvRequestLayout.LEASE_RENEW -> check(length, keyLength == 0 && valueLength % Long.BYTES == 0);
             case KvRequestLayout.LEASE -> check(length, keyLength == 0 && valueLength <= MAX_KEY_LENGTH);
             case KvRequestLayout.LEASES -> check(length, keyLength == 0 && valueLength == Long.BYTES);

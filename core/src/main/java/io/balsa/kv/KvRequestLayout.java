@@ -40,6 +40,8 @@ import org.agrona.MutableDirectBuffer;
  *   CHANGE_RIGHTS         -            new rights           current version of the rights     -
  *   RIGHTS     (query)    -            -                    0                                 -
  *   OWN_RIGHTS (query)    -            -                    0                                 -
+ *   SET_STRICT            -            -                    1 for the strict policy, or 0     -
+ *   REFUSED               -            -                    code of the status to answer with -
  *   RAISE_ALARM, DISARM_ALARM, ALARMS: see {@link KvAlarmLayout}
  * </pre>
  *
@@ -66,6 +68,8 @@ public final class KvRequestLayout {
     static final int INNER_READS_SINCE = 5;
     /** First command version in which the search for an unused lease id does not try one id after the other. */
     static final int SCATTERED_IDS_SINCE = 6;
+    /** First command version with the strict policy, with tokens that are extended by their use, and with {@link #REFUSED}. */
+    static final int STRICT_ACCESS_SINCE = 6;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
@@ -131,6 +135,10 @@ public final class KvRequestLayout {
     public static final int ALARMS = 28;
     /** Returns the user who sent the request, with that user's roles but without the password. */
     public static final int OWN_RIGHTS = 29;
+    /** Turns the strict policy on or off, see {@link KvUsers#setStrict}. */
+    static final int SET_STRICT = 40;
+    /** Stands in the log for a command that the leader has refused because its sender is unknown. */
+    static final int REFUSED = 41;
 
     /** If this bit is set in the argument of {@link #SCAN}, the response omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
@@ -155,6 +163,7 @@ public final class KvRequestLayout {
             case PUT, DELETE, COMPARE_VERSION, COMPARE_VALUE, APPEND, GET, SCAN -> 0;
             case DELETE_IF_VERSION, DELETE_IF_VALUE -> 1;
             case RAISE_ALARM, DISARM_ALARM, ALARMS, OWN_RIGHTS -> ALARMS_SINCE;
+            case SET_STRICT, REFUSED -> STRICT_ACCESS_SINCE;
             default -> REVISIONS_SINCE;
         };
     }

@@ -93,6 +93,13 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(isEnabled, Map.of(userName, new User(null, user.roles())), own);
     }
 
+    /** Returns the password of a user, or null if the user has none or does not exist. */
+    @Nullable
+    KvPassword passwordOf(final String userName) {
+        final User user = users.get(userName);
+        return user == null ? null : user.password();
+    }
+
     /** Returns whether a user may do everything. */
     public boolean isRoot(final String userName) {
         final User user = users.get(userName);

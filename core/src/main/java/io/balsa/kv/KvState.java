@@ -55,6 +55,11 @@ public record KvState(
                 KvHistory.limits(buffer, FIRST + 40));
     }
 
+    /** Sets the sizes in a written response to 0. They would reveal the lengths of values that the user may not read. */
+    static void hideSizes(final ResponseWriter response) {
+        response.buffer().setMemory(FIRST + 24, 2 * Long.BYTES, (byte) 0);
+    }
+
     static void write(final RevisionStore store, final ResponseWriter response) {
         final MutableDirectBuffer buffer = response.buffer();
         KvResultLayout.putHeader(buffer, KvStatus.OK, false, 0, store.revision());

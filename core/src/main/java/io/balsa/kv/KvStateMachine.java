@@ -8,6 +8,7 @@ import io.balsa.kv.store.StoreLoader;
 import io.balsa.kv.store.StoreSnapshot;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.GuardedStateMachine;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
@@ -32,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed until the method returns. The response writer needs a capacity of at
  * least {@link KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
-public final class KvStateMachine implements TimedStateMachine {
+public final class KvStateMachine implements TimedStateMachine, GuardedStateMachine {
     private final KvRequest request;
     private final StoreRoom room;
     private @Nullable Timers timers;
     private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
     private volatile long watchLagBytes;
+    private volatile KvCallers publishedCallers;
+    private volatile long publishedUsedBytes;
     private volatile long publishedRevision = RevisionStore.FIRST_REVISION;
     private volatile long publishedCompactedRevision = RevisionStore.NEVER_COMPACTED;
 
@@ -52,6 +55,7 @@ public final class KvStateMachine implements TimedStateMachine {
         this.room = room;
         request = new KvRequest();
         parts = newParts();
+        publishedCallers = parts.access.callers();
     }
 
     private KvParts newParts() {
@@ -88,10 +92,14 @@ public final class KvStateMachine implements TimedStateMachine {
         parts = newParts();
     }
 
-    /** {@inheritDoc} The store uses timers only for leases. */
+    /** {@inheritDoc} The store uses timers for leases and tokens. */
     @Override
     public void onTimer(final long timerId, final long expiryMs) {
-        parts.store.begin(Objects.requireNonNull(timers).timeMs());
+        final long nowMs = Objects.requireNonNull(timers).timeMs();
+        if (parts.access.tryExpire(timerId, nowMs)) {
+            return;
+        }
+        parts.store.begin(nowMs);
         parts.leases.expire(timerId, expiryMs);
         parts.store.end();
     }
@@ -152,6 +160,8 @@ public final class KvStateMachine implements TimedStateMachine {
                     KvRequestLayout.LEASE_RENEW,
                     KvRequestLayout.LIMIT_HISTORY,
                     KvRequestLayout.DISARM_ALARM,
+                    KvRequestLayout.REFUSED,
+                    KvRequestLayout.SET_STRICT,
                     KvRequestLayout.LOGIN -> true;
             case KvRequestLayout.TRANSACTION ->
                 (!has(KvItemLayout.PUT, command) || hasRoom(pendingBytes + length))
@@ -214,6 +224,32 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
     }
 
+    /** @hidden */
+    @Override
+    public boolean isGuarding() {
+        return parts.access.callers().isEnabled();
+    }
+
+    /** @hidden */
+    @Override
+    public boolean changesRights(final DirectBuffer command, final int offset, final int length) {
+        return KvAccess.changesRights(command, offset, length);
+    }
+
+    /** @hidden */
+    @Override
+    public @Nullable Denial screen(
+            final String user, final int version, final DirectBuffer command, final int offset, final int length) {
+        return version < KvRequestLayout.STRICT_ACCESS_SINCE
+                ? null
+                : KvDenials.of(parts.access.callers().identify(user, command, offset, length));
+    }
+
+    /** See {@link KvCallers#of}. */
+    KvCallers callers() {
+        return publishedCallers;
+    }
+
     /** Returns the store and the classes that work on it. Loading a snapshot replaces all of them. */
     KvParts parts() {
         return parts;
@@ -267,12 +303,19 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private void publish() {
+        publishedCallers = parts.access.callers();
+        publishedUsedBytes = parts.store.usedBytes();
         final long revision = parts.store.revision();
         publishedCompactedRevision = parts.store.compactedRevision();
         if (revision != publishedRevision) {
             publishedRevision = revision;
             revisionListener.accept(revision);
         }
+    }
+
+    /** Returns {@link KvState#usedBytes} of this node. Any thread may call this. */
+    public long usedBytes() {
+        return publishedUsedBytes;
     }
 
     /** Returns the off-heap memory of the store in bytes. */

@@ -44,6 +44,8 @@ public final class KvText {
             case KvRequestLayout.AS_USER -> "AS USER";
             case KvRequestLayout.LOGIN -> "LOGIN " + name(loginName(request));
             case KvRequestLayout.CHANGE_RIGHTS -> "CHANGE RIGHTS";
+            case KvRequestLayout.SET_STRICT -> "SET STRICT " + (request.argument() == 1 ? "on" : "off");
+            case KvRequestLayout.REFUSED -> "REFUSED " + KvDenials.statusOf(request.argument());
             case KvRequestLayout.TRANSACTION ->
                 "TRANSACTION "
                         + (KvBlockCheck.isTransaction(buffer, request.valueOffset(), request.valueLength())

@@ -4,105 +4,132 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.TreeCursor;
+import io.balsa.statemachine.Timers;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens of users who have logged in. They are part of the replicated state, so all nodes accept them.
+ * The tokens of users who have logged in. They are part of the replicated state, so all nodes accept them. Two indexes on the heap find a
+ * token by its bytes and by its expiry time.
  *
- * <p>Threading: the state machine's thread.
+ * <p>Threading: the state machine's thread. Any thread may call {@code userOf}.
  */
 final class KvTokens {
-    /** Lifetime of a token, counted from the login. Afterwards, the user must log in again. */
+    /** Lifetime of a token, counted from the login or the last extension. Afterwards, the user must log in again. */
     static final long LIFETIME_MS = 12 * 60 * 60 * 1000;
-    /** Maximum number of tokens. At this limit, a new login makes the oldest token invalid. */
+    /** Maximum number of tokens. At this limit, a new login ends the token that would expire first. */
     static final int MOST = 10_000;
+
+    /** A token is extended only by at least this time, so that few commands pay for an extension. */
+    private static final long LEAST_EXTENSION_MS = 1000;
 
     private static final byte FIRST_BYTE = 't';
 
     private final BPlusTree tree;
-    private final TreeCursor cursor;
     private final UnsafeBuffer key = new UnsafeBuffer(new byte[1 + KvLogin.TOKEN_LENGTH]);
+    private final Map<ByteBuffer, Entry> byToken = new ConcurrentHashMap<>();
+    private final NavigableSet<Entry> byExpiry = new TreeSet<>(
+            Comparator.comparingLong(Entry::expiryMs).thenComparing(Entry::token, Arrays::compareUnsigned));
 
     KvTokens(final BPlusTree tree) {
         this.tree = tree;
-        cursor = tree.newCursor();
         key.putByte(0, FIRST_BYTE);
     }
 
     /** A stored token, with its expiry time and its user. */
     private record Entry(byte[] token, long expiryMs, String user) {}
 
+    /** Builds the indexes. Called after a snapshot was loaded. */
+    void reload() {
+        final TreeCursor cursor = tree.newCursor();
+        for (boolean more = cursor.seek(key, 0, 1); more && cursor.keyStartsWith(key, 0, 1); more = cursor.next()) {
+            final UnsafeBuffer value = new UnsafeBuffer(new byte[cursor.valueLength()]);
+            cursor.copyValue(0, value, 0, value.capacity());
+            index(new Entry(
+                    KvCallers.bytes(cursor.keyBuffer(), cursor.keyOffset() + 1, cursor.keyLength() - 1),
+                    value.getLong(0, ByteOrder.LITTLE_ENDIAN),
+                    value.getStringWithoutLengthUtf8(Long.BYTES, value.capacity() - Long.BYTES)));
+        }
+    }
+
     /** Adds a token, and removes expired ones. */
     void add(final byte[] token, final String user, final long nowMs) {
-        removeIf(entry -> entry.expiryMs <= nowMs);
-        final List<Entry> entries = entries();
-        if (entries.size() >= MOST) {
-            entries.stream()
-                    .min((a, b) -> Long.compare(a.expiryMs, b.expiryMs))
-                    .ifPresent(oldest -> remove(oldest.token));
+        removeExpired(nowMs);
+        if (byExpiry.size() >= MOST) {
+            remove(byExpiry.first());
         }
-        final byte[] name = user.getBytes(UTF_8);
-        final UnsafeBuffer value = new UnsafeBuffer(new byte[Long.BYTES + name.length]);
-        value.putLong(0, nowMs + LIFETIME_MS, ByteOrder.LITTLE_ENDIAN);
-        value.putBytes(Long.BYTES, name);
-        key.putBytes(1, token);
-        tree.put(key, 0, key.capacity(), value, 0, value.capacity(), 1);
+        put(new Entry(token, nowMs + LIFETIME_MS, user));
+    }
+
+    /** Gives a token its whole lifetime again, unless it has expired. */
+    void extend(final byte[] token, final long nowMs) {
+        final Entry entry = byToken.get(ByteBuffer.wrap(token));
+        if (entry != null && entry.expiryMs > nowMs && nowMs + LIFETIME_MS - entry.expiryMs >= LEAST_EXTENSION_MS) {
+            put(new Entry(token, nowMs + LIFETIME_MS, entry.user));
+        }
     }
 
     /** Returns the name of the user that a token belongs to, or null if the token is not valid. */
     @Nullable
     String userOf(final byte[] token, final long nowMs) {
-        if (token.length != KvLogin.TOKEN_LENGTH) {
-            return null;
+        final Entry entry = byToken.get(ByteBuffer.wrap(token));
+        return entry != null && entry.expiryMs > nowMs ? entry.user : null;
+    }
+
+    /** Returns the user of a token that is still stored, or null. */
+    @Nullable
+    String userOf(final byte[] token) {
+        return userOf(token, Long.MIN_VALUE);
+    }
+
+    /** Returns the time at which the next token expires, or {@link Timers#NOT_SCHEDULED} if there is no token. */
+    long nextExpiryMs() {
+        return byExpiry.isEmpty() ? Timers.NOT_SCHEDULED : byExpiry.first().expiryMs;
+    }
+
+    void removeExpired(final long nowMs) {
+        while (!byExpiry.isEmpty() && byExpiry.first().expiryMs <= nowMs) {
+            remove(byExpiry.first());
         }
-        key.putBytes(1, token);
-        if (!tree.seek(key, 0, key.capacity())) {
-            return null;
-        }
-        final UnsafeBuffer value = new UnsafeBuffer(new byte[tree.valueLength()]);
-        tree.copyValue(0, value, 0, value.capacity());
-        return value.getLong(0, ByteOrder.LITTLE_ENDIAN) > nowMs ? name(value) : null;
     }
 
     /** Removes the tokens of the given users. */
     void removeUsers(final Predicate<String> isRemoved) {
-        removeIf(entry -> isRemoved.test(entry.user));
+        byExpiry.stream().filter(entry -> isRemoved.test(entry.user)).toList().forEach(this::remove);
     }
 
-    private void removeIf(final Predicate<Entry> condition) {
-        for (final Entry entry : entries()) {
-            if (condition.test(entry)) {
-                remove(entry.token);
-            }
+    private void put(final Entry entry) {
+        final byte[] name = entry.user.getBytes(UTF_8);
+        final UnsafeBuffer value = new UnsafeBuffer(new byte[Long.BYTES + name.length]);
+        value.putLong(0, entry.expiryMs, ByteOrder.LITTLE_ENDIAN);
+        value.putBytes(Long.BYTES, name);
+        key.putBytes(1, entry.token);
+        tree.put(key, 0, key.capacity(), value, 0, value.capacity(), 1);
+        index(entry);
+    }
+
+    private void index(final Entry entry) {
+        final Entry replaced = byToken.put(ByteBuffer.wrap(entry.token), entry);
+        if (replaced != null) {
+            byExpiry.remove(replaced);
         }
+        byExpiry.add(entry);
     }
 
-    private void remove(final byte[] token) {
-        key.putBytes(1, token);
+    private void remove(final Entry entry) {
+        byToken.remove(ByteBuffer.wrap(entry.token));
+        byExpiry.remove(entry);
+        key.putBytes(1, entry.token);
         tree.seek(key, 0, key.capacity());
         tree.remove();
-    }
-
-    private List<Entry> entries() {
-        final List<Entry> entries = new ArrayList<>();
-        boolean more = cursor.seek(key, 0, 1);
-        while (more && cursor.keyStartsWith(key, 0, 1)) {
-            final byte[] token = new byte[cursor.keyLength() - 1];
-            cursor.keyBuffer().getBytes(cursor.keyOffset() + 1, token);
-            final UnsafeBuffer value = new UnsafeBuffer(new byte[cursor.valueLength()]);
-            cursor.copyValue(0, value, 0, value.capacity());
-            entries.add(new Entry(token, value.getLong(0, ByteOrder.LITTLE_ENDIAN), name(value)));
-            more = cursor.next();
-        }
-        return entries;
-    }
-
-    private static String name(final UnsafeBuffer value) {
-        return value.getStringWithoutLengthUtf8(Long.BYTES, value.capacity() - Long.BYTES);
     }
 }

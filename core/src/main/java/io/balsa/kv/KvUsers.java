@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,9 +64,7 @@ public final class KvUsers {
         while (true) {
             final Version current = read();
             final byte[] rights = checked(change.apply(current.rights())).encode();
-            final byte[] command = KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, rights);
-            KvRequestLayout.putHeader(
-                    new UnsafeBuffer(command), 0, KvRequestLayout.CHANGE_RIGHTS, 0, rights.length, current.number());
+            final byte[] command = KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
             try {
                 return KvResponses.revision(commands.apply(command));
             } catch (final KvException e) {
@@ -101,8 +98,9 @@ public final class KvUsers {
      * @throws IllegalArgumentException if the password is empty, because anyone could then log in as this user
      */
     public void putUser(final String name, final String password, final String... roles) {
-        final KvRights.User user = new KvRights.User(hash(name, password), List.of(roles));
-        change(rights -> rights.withUser(name, user));
+        checkPassword(name, password);
+        change(rights ->
+                rights.withUser(name, new KvRights.User(KvLogin.password(rights, name, password), List.of(roles))));
     }
 
     /**
@@ -111,18 +109,18 @@ public final class KvUsers {
      * @param password the new password; null if the user must use a client certificate instead of a password
      */
     public void setPassword(final String name, final @Nullable String password) {
-        final KvPassword hashed = password == null ? null : hash(name, password);
+        checkPassword(name, password);
         change(rights -> {
+            final KvPassword hashed = password == null ? null : KvLogin.password(rights, name, password);
             final KvRights.User old = rights.users().get(name);
             return rights.withUser(name, new KvRights.User(hashed, old == null ? List.of() : old.roles()));
         });
     }
 
-    private static KvPassword hash(final String name, final String password) {
-        if (password.isEmpty()) {
+    private static void checkPassword(final String name, final @Nullable String password) {
+        if (password != null && password.isEmpty()) {
             throw new IllegalArgumentException("the password is empty: user=" + name + "; nothing was changed");
         }
-        return KvPassword.of(password);
     }
 
     /** Deletes a user. Its tokens become invalid. */
@@ -147,6 +145,23 @@ public final class KvUsers {
      */
     public void enable() {
         change(rights -> rights.enabled(true));
+    }
+
+    /**
+     * Turns the strict policy on or off. It takes effect while the rights are enabled. Under this policy, only the role {@link KvRights#ROOT}
+     * may compact the history and list the leases. Other users may renew only leases whose keys they may write. A lease without keys
+     * belongs to the user who has created it.
+     *
+     * @throws KvException with {@link KvStatus#UNSUPPORTED} while some nodes run a release without this policy
+     */
+    public void setStrict(final boolean isStrict) {
+        KvResponses.checked(commands.apply(KvLogin.request(KvRequestLayout.SET_STRICT, isStrict ? 1 : 0, new byte[0])));
+    }
+
+    /** Returns whether the strict policy is on, see {@link #setStrict}. */
+    public boolean isStrict() {
+        return KvResultLayout.isThen(
+                KvResponses.checked(queries.apply(KvLogin.request(KvRequestLayout.RIGHTS, new byte[0]))));
     }
 
     /** Disables the rights. From now on, every client may do everything. */

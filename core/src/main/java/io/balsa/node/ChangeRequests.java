@@ -89,11 +89,11 @@ final class ChangeRequests {
 
     /**
      * Tells the client to retry while this leader's state may be outdated, because the permission check needs the current state. For
-     * example, after a restart the state may not contain any users yet. A leadership transfer is not delayed, because it may be the only
-     * way to replace a leader that cannot commit.
+     * example, after a restart the state may not contain any users yet. A leadership transfer needs only trusted rights, because it may be
+     * the only way to replace a leader that cannot commit.
      */
     private @Nullable Outcome delay(final int operation) {
-        if (operation == ClusterOperation.LEAD.value()) {
+        if (operation == ClusterOperation.LEAD.value() && administrators.areRightsTrusted()) {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {

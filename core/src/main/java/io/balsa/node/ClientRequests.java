@@ -6,6 +6,7 @@ import io.balsa.apply.WitnessMachine;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.SessionOpenPayload;
@@ -20,9 +21,11 @@ import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotRequests;
+import io.balsa.statemachine.GuardedStateMachine.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,7 @@ final class ClientRequests implements IngressHandler {
     private final CommandOrder order = new CommandOrder();
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
+    private final ExpandableArrayBuffer substitute = new ExpandableArrayBuffer();
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
     private @Nullable UnsafeBuffer whyNoReads;
@@ -119,6 +123,53 @@ final class ClientRequests implements IngressHandler {
 
     @Override
     public boolean onCommand(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        // A new leader may not have applied the client's login yet.
+        final boolean isCurrent = raft.isLeader() && !apply.isAwaitingRestore() && apply.appliedTerm() == raft.term();
+        final Denial denial = isCurrent ? apply.rights().screen(sessionId, buffer, offset, length) : null;
+        return denial == null
+                ? take(connectionId, sessionId, sequence, buffer, offset, length)
+                : deny(connectionId, sessionId, sequence, buffer, offset, denial);
+    }
+
+    /**
+     * Refuses the command of an unknown client, and keeps it out of the log.
+     *
+     * <p>The client may have sent the command before, on another connection, while it still had the right. That copy may be applied, even
+     * by a newer leader. A refusal would then be wrong, and the client could repeat the command after a new login. So a short substitute
+     * goes through the log, where the session finds the copy. That is no longer needed once this leader has committed an entry that is
+     * newer than the connection.
+     */
+    private boolean deny(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final Denial denial) {
+        if (apply.appliedIndex() >= order.startIndex(connectionId, sessionId, raft.term(), log.lastIndex() + 1)
+                && apply.rights().isNew(sessionId, sequence)) {
+            final DirectBuffer response = denial.response();
+            if (!egress.offerCommandReply(
+                    sessionId, sequence, ResponseStatus.OK.code(), response, 0, response.capacity())) {
+                return false;
+            }
+            order.onRefused(connectionId, sessionId, sequence);
+            clock.onRefused();
+            return true;
+        }
+        final int length = denial.substitute().capacity();
+        substitute.putBytes(0, buffer, offset, CommandFrame.ENTRY_HEAD_LENGTH);
+        substitute.putBytes(CommandFrame.ENTRY_HEAD_LENGTH, denial.substitute(), 0, length);
+        return take(connectionId, sessionId, sequence, substitute, 0, CommandFrame.ENTRY_HEAD_LENGTH + length);
+    }
+
+    private boolean take(
             final long connectionId,
             final long sessionId,
             final long sequence,

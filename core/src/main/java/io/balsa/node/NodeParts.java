@@ -131,7 +131,7 @@ final class NodeParts implements AutoCloseable {
                     config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
             opened.push(apply::closeTimers);
-            recovery.restore(apply);
+            recovery.restore(apply, raft.status());
             snapshots = snapshotWork(environment, egress);
             statusPublisher = new StatusPublisher(status, raft, recovery.log(), origin, syncAgent, apply, snapshots);
             final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, adminRequests, apply, egress);

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
@@ -190,12 +191,19 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /** Loads the newest snapshot into the state machine. Without a snapshot, the state machine stays empty. */
-    void restore(final ApplyAgent apply) {
+    void restore(final ApplyAgent apply, final RaftStatus raft) {
         if (snapshot != null) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
                 apply.restore(reader);
             }
         }
+        final int nodeId = config.nodeId();
+        apply.rights()
+                .start(
+                        log.newCursor(),
+                        log.lastIndex(),
+                        raft::persistedIndex,
+                        () -> raft.mayVote() && raft.membership().contains(nodeId));
     }
 
     /** Stores durably that the node has lost acknowledged entries up to an index. The node does not vote until it has them again. */

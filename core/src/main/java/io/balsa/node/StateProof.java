@@ -81,7 +81,7 @@ final class StateProof {
             return false;
         }
         if (maxAgeNs == ReadMode.ANY_AGE) {
-            return true;
+            return apply.rights().areRightsTrusted();
         }
         // Read the clock again: the process may have been paused since the start of the duty cycle.
         final long nowNs = clock.nanoTime();

@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import io.balsa.kv.KvClient;
+import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
@@ -22,6 +23,9 @@ import picocli.CommandLine.Parameters;
         description = "Show users and roles, or change them. Users with the role root may do everything.",
         synopsisSubcommandLabel = "[COMMAND]")
 final class UsersCommand implements Callable<Integer> {
+    private static final String STRICT =
+            "only the role root may compact, list leases, and use the leases of other users";
+
     @Mixin
     private final StoreOption store;
 
@@ -40,6 +44,9 @@ final class UsersCommand implements Callable<Integer> {
                     rights.isEnabled()
                             ? "access control is enabled: each request needs a user"
                             : "access control is not enabled: every client may do everything");
+            if (client.users().isStrict()) {
+                out.println("the policy is strict: " + STRICT);
+            }
             rights.users().forEach((name, user) -> out.println("user " + name + "  roles " + user.roles()));
             rights.roles().forEach((name, permissions) -> {
                 if (permissions.isEmpty()) {
@@ -154,8 +161,29 @@ final class UsersCommand implements Callable<Integer> {
     }
 
     @Command(description = "Enable access control. Afterwards, pass --user to every command.")
-    int enable() {
-        return change(KvUsers::enable);
+    int enable(
+            @Option(names = "--strict", description = "Also turn on the strict policy: " + STRICT + ".")
+                    final boolean isStrict) {
+        return change(users -> {
+            // The policy comes first, because this client may have no rights after the next step.
+            final boolean isPolicyNew = isStrict && !users.isStrict();
+            if (isPolicyNew) {
+                users.setStrict(true);
+            }
+            try {
+                users.enable();
+            } catch (final KvException e) {
+                if (isPolicyNew) {
+                    users.setStrict(false);
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Command(description = "Turn on the strict policy: " + STRICT + ".")
+    int strict(@Option(names = "--off", description = "Turn the policy off.") final boolean isOff) {
+        return change(users -> users.setStrict(!isOff));
     }
 
     @Command(description = "Disable access control. Afterwards, every client may do everything.")

@@ -110,7 +110,9 @@ final class SnapshotReads implements Agent {
     /** Sends a part of a file, or the reason why the client may not read it. Returns false if the egress ring is full. */
     private boolean isAnswered(final Answer answer, final AdministratorCheck administrators) {
         final Request request = answer.request();
-        final String refusal = administrators.whyNot(request.connectionId(), request.credentials());
+        final String refusal = administrators.areRightsTrusted()
+                ? administrators.whyNot(request.connectionId(), request.credentials())
+                : "the node does not know the current rights; wait until it has caught up, or ask another node";
         return refusal == null
                 ? isSent(answer)
                 : egress.offerText(

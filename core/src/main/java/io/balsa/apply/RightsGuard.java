@@ -1,0 +1,114 @@
+package io.balsa.apply;
+
+import io.balsa.codec.CommandFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.log.LogCursor;
+import io.balsa.statemachine.GuardedStateMachine;
+import io.balsa.statemachine.StateMachine;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the guarantees of {@link GuardedStateMachine}. For any other state machine, it allows everything.
+ *
+ * <p>A restarted node has the rights of its snapshot, and does not know how much of its log it had applied. So it trusts these rights only
+ * if the log cannot have changed them. For this to be enough, a change of rights is applied only when it is on this node's disk.
+ *
+ * <p>Threading: the thread that runs the {@link ApplyAgent}.
+ */
+public final class RightsGuard {
+    private static final int HEAD_LENGTH = CommandFrame.ENTRY_HEAD_LENGTH;
+
+    private final @Nullable GuardedStateMachine machine;
+    private final SessionTable sessions;
+    private final CommandVersion version;
+    private final LongSupplier appliedIndex;
+    private LongSupplier durableIndex = () -> Long.MAX_VALUE;
+    private BooleanSupplier hasWholeLog = () -> true;
+    /** Until this index is applied, the rights may be older than those that this node has enforced. */
+    private long doubtedUntilIndex;
+    /** Whether the log was whole at the last commit. */
+    private boolean wasWhole = true;
+
+    RightsGuard(
+            final StateMachine stateMachine,
+            final SessionTable sessions,
+            final CommandVersion version,
+            final LongSupplier appliedIndex) {
+        machine = stateMachine instanceof GuardedStateMachine guarded ? guarded : null;
+        this.sessions = sessions;
+        this.version = version;
+        this.appliedIndex = appliedIndex;
+    }
+
+    /**
+     * Called at the start of the node, after the snapshot was loaded.
+     *
+     * @param durable returns the index of the last entry on this node's disk
+     * @param isWhole returns false if the node has lost entries, or gets no new entries because it is not a member
+     */
+    public void start(
+            final LogCursor log, final long lastIndex, final LongSupplier durable, final BooleanSupplier isWhole) {
+        durableIndex = durable;
+        hasWholeLog = isWhole;
+        wasWhole = isWhole.getAsBoolean();
+        // With rights in force, any entry may have ended a login, because entries move the clock.
+        if (machine != null && (machine.isGuarding() || hasChangeOfRights(log, lastIndex))) {
+            doubtedUntilIndex = lastIndex;
+        }
+    }
+
+    /** Returns whether the node may answer from its state without asking the leader. */
+    public boolean areRightsTrusted() {
+        final long neededIndex = wasWhole ? doubtedUntilIndex : durableIndex.getAsLong();
+        return machine == null || (appliedIndex.getAsLong() >= neededIndex && hasWholeLog.getAsBoolean());
+    }
+
+    /** Called with each new commit index. A node that has got its lost entries back must still apply them. */
+    void onCommit(final long index) {
+        if (!wasWhole) {
+            doubtedUntilIndex = Math.max(doubtedUntilIndex, index);
+        }
+        wasWhole = hasWholeLog.getAsBoolean();
+    }
+
+    /** Returns the refusal for the payload of a command's entry, or null; see {@link GuardedStateMachine#screen}. */
+    public GuardedStateMachine.@Nullable Denial screen(
+            final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        if (machine == null || !machine.isGuarding()) {
+            return null;
+        }
+        final String user = Objects.requireNonNullElse(sessions.ownerOf(sessionId), "");
+        return machine.screen(user, version.inForce(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+    }
+
+    /** Returns whether the applied entries are known to contain no copy of a command. */
+    public boolean isNew(final long sessionId, final long sequence) {
+        return sessions.isNew(sessionId, sequence);
+    }
+
+    /** Returns whether the entry at the cursor must wait for this node's disk. */
+    boolean mustWait(final LogCursor entry) {
+        return entry.index() > durableIndex.getAsLong() && changesRights(entry);
+    }
+
+    private boolean hasChangeOfRights(final LogCursor log, final long lastIndex) {
+        log.seek(appliedIndex.getAsLong() + 1);
+        while (log.next(lastIndex)) {
+            if (changesRights(log)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean changesRights(final LogCursor entry) {
+        return machine != null
+                && entry.type() == EntryType.COMMAND
+                && machine.changesRights(
+                        entry.buffer(), entry.payloadOffset() + HEAD_LENGTH, entry.payloadLength() - HEAD_LENGTH);
+    }
+}

@@ -1,0 +1,39 @@
+package io.balsa.statemachine;
+
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state machine whose state says what each client may do. This interface is internal. The node gives two more guarantees:
+ *
+ * <ul>
+ *   <li>It never answers with rights older than those that it has already enforced, not even after a restart.
+ *   <li>It keeps the commands of unknown clients out of the log.
+ * </ul>
+ *
+ * <p>Threading: the apply thread. No method may change the state. Ownership: buffers are borrowed until the method returns.
+ */
+public interface GuardedStateMachine extends StateMachine {
+    /**
+     * The refusal of a command. The node does not change the buffers.
+     *
+     * @param response the response for the client
+     * @param substitute a short command that changes nothing and has this response
+     */
+    record Denial(DirectBuffer response, DirectBuffer substitute) {}
+
+    /** Returns whether the current state refuses unknown clients. */
+    boolean isGuarding();
+
+    /** Returns whether a command may change the rights. The result depends only on the bytes, which may be invalid. */
+    boolean changesRights(DirectBuffer command, int offset, int length);
+
+    /**
+     * Returns the refusal of a command whose sender is unknown, or null if the command belongs into the log.
+     *
+     * @param user see {@link CommittedCommand#user}
+     * @param version the active command version
+     */
+    @Nullable
+    Denial screen(String user, int version, DirectBuffer command, int offset, int length);
+}
