@@ -115,7 +115,7 @@ public final class EtcdGateway implements KvGateway {
                 absence.tick();
                 watches.tick();
             };
-            ticks = timer.scheduleAtFixedRate(tick, 1, 1, TimeUnit.SECONDS);
+            ticks = timer.scheduleAtFixedRate(ApiServer.logging(tick), 1, 1, TimeUnit.SECONDS);
             changes.execute(store::keepHistory);
         }
 

@@ -9,20 +9,25 @@ import io.balsa.etcd.KvMessages.PutRequest;
 import io.balsa.etcd.KvMessages.PutResponse;
 import io.balsa.etcd.KvMessages.RangeRequest;
 import io.balsa.etcd.KvMessages.RangeResponse;
+import io.balsa.etcd.KvMessages.RequestOp;
+import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.etcd.KvMessages.TxnRequest;
 import io.balsa.etcd.KvMessages.TxnResponse;
+import io.balsa.etcd.Results.Executed;
+import io.balsa.etcd.Results.Found;
 import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvLeaseLayout;
+import io.balsa.kv.KvOperation;
 import io.balsa.kv.KvPagedRead;
 import io.balsa.kv.KvPagedTxn;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponses;
-import io.balsa.kv.KvResult;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
-import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,6 +36,9 @@ import java.util.function.Supplier;
 final class KvService {
     private static final String NAME = "etcdserverpb.KV/";
     private static final int MOST_ATTEMPTS = 10;
+
+    /** The answer to a read is built on the heap only if the store has returned all records in a response up to this length. */
+    private static final int MOST_HEAP_BYTES = 128 << 10;
 
     private final StoreAccess store;
     private final Headers headers;
@@ -46,22 +54,19 @@ final class KvService {
     List<ApiMethod<?, ?>> methods() {
         return List.of(
                 ApiMethod.unary(
-                        NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, (call, request) -> {
-                            call.markReadOnly();
-                            return range(store.as(call.token()), request);
-                        }),
+                        NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, this::range),
                 ApiMethod.unary(
                         NAME + "Put",
                         "/v3/kv/put",
                         PutRequest.class,
                         PutResponse.class,
-                        (call, request) -> put(store.as(call.token()), request)),
+                        this::put),
                 ApiMethod.unary(
                         NAME + "DeleteRange",
                         "/v3/kv/deleterange",
                         DeleteRangeRequest.class,
                         DeleteRangeResponse.class,
-                        (call, request) -> delete(store.as(call.token()), request)),
+                        this::delete),
                 ApiMethod.unary(NAME + "Txn", "/v3/kv/txn", TxnRequest.class, TxnResponse.class, this::transaction),
                 ApiMethod.unary(
                         NAME + "Compact",
@@ -71,42 +76,87 @@ final class KvService {
                         (call, request) -> compact(store.as(call.token()), request)));
     }
 
-    CompletableFuture<RangeResponse> range(final StoreAccess access, final RangeRequest request) {
+    CompletableFuture<RangeResponse> range(final ApiCall<?> call, final RangeRequest request) {
+        final StoreAccess access = store.as(call.token());
+        call.markReadOnly();
         TxnChecks.checkKey(request.key());
         final KvRead read = Translation.read(request);
-        final CompletableFuture<KvRecords> results = request.serializable()
-                ? headers.told().applied().thenCompose(done -> read(access, read, request.revision(), ReadMode.LOCAL))
-                : read(access, read, request.revision(), ReadMode.LINEARIZABLE);
-        return results.thenApply(result -> Results.range(request, result, headers.at(result.revision())));
+        final byte[] query = Objects.requireNonNull(new KvPagedRead(read).nextQuery());
+        final ReadMode mode = request.serializable() ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
+        final Supplier<CompletableFuture<byte[]>> start = request.serializable()
+                ? () -> headers.told().applied().thenCompose(done -> access.query(query, mode))
+                : () -> access.query(query, mode);
+        final Function<byte[], CompletableFuture<Found>> rest = response -> {
+            final KvRecords first = KvRecords.decode(response);
+            if (first.isWhole() && response.length <= MOST_HEAP_BYTES) {
+                return CompletableFuture.completedFuture(Results.found(request, first));
+            }
+            final KvPagedRead paged = new KvPagedRead(read, first, request.revision() > 0 ? request.revision() : first.revision());
+            final RequestOp operation = new RequestOp(request, null, null, null);
+            return LongRead.complete(access, mode, List.of(paged), List.of(operation), call.memory())
+                    .thenApply(all -> all.get(0));
+        };
+        return readWhole(call, start, rest, MOST_ATTEMPTS).thenApply(found -> Results.range(found, headers.at(found.revision())));
     }
 
-    private CompletableFuture<PutResponse> put(final StoreAccess access, final PutRequest request) {
+    private CompletableFuture<PutResponse> put(final ApiCall<?> call, final PutRequest request) {
+        final StoreAccess access = store.as(call.token());
         TxnChecks.check(request);
-        final CompletableFuture<KvTxnResult> written =
-                write(access, KvTxn.create().then(Translation.put(request)));
-        final CompletableFuture<KvTxnResult> results = request.lease() == 0
+        final CompletableFuture<Found> written =
+                write(call, access, new RequestOp(null, request, null, null), Translation.put(request));
+        final CompletableFuture<Found> results = request.lease() == 0
                 ? written
                 : written.exceptionallyCompose(failure -> explain(access, request, failure));
-        return results.thenApply(result -> Results.put(result.records(0), headers.at(result.revision())));
+        return results.thenApply(found -> Results.put(found, headers.at(found.revision())));
     }
 
-    private CompletableFuture<DeleteRangeResponse> delete(final StoreAccess access, final DeleteRangeRequest request) {
+    private CompletableFuture<DeleteRangeResponse> delete(final ApiCall<?> call, final DeleteRangeRequest request) {
+        final StoreAccess access = store.as(call.token());
         TxnChecks.checkKey(request.key());
-        return write(access, KvTxn.create().then(Translation.delete(request)))
-                .thenApply(result -> Results.delete(result.records(0), headers.at(result.revision())));
+        return write(call, access, new RequestOp(null, null, request, null), Translation.delete(request))
+                .thenApply(found -> Results.delete(found, headers.at(found.revision())));
     }
 
-    private CompletableFuture<TxnResponse> transaction(final ApiCall<?> call, final TxnRequest request) {
+    CompletableFuture<TxnResponse> transaction(final ApiCall<?> call, final TxnRequest request) {
         final StoreAccess access = store.as(call.token());
         TxnChecks.check(request, maxOperations);
         final KvTxn transaction = Translation.transaction(request);
-        final boolean onlyReads = Translation.onlyReads(request);
-        if (onlyReads) {
+        if (Translation.onlyReads(request)) {
             call.markReadOnly();
+            final byte[] query = KvPagedTxn.deferring(transaction.toQuery());
+            return readWhole(
+                    call,
+                    () -> access.query(query, ReadMode.LINEARIZABLE),
+                    response -> {
+                        final KvTxnResult first = KvTxnResult.decode(response);
+                        return answer(call, access, request, first, first.isWhole() && response.length <= MOST_HEAP_BYTES);
+                    },
+                    MOST_ATTEMPTS);
         }
-        final CompletableFuture<KvTxnResult> results =
-                onlyReads ? read(access, transaction) : write(access, transaction);
-        return results.thenApply(result -> Results.transaction(request, result, headers.at(result.revision())));
+        return access.command(KvPagedTxn.deferring(transaction.toCommand())).thenCompose(response -> {
+            final KvTxnResult first = KvTxnResult.decode(response);
+            return afterWrite(() -> answer(call, access, request, first, first.isWhole()));
+        });
+    }
+
+    /** Completes the result of a transaction. The returned future keeps no reference to {@code first}, whose memory is not counted. */
+    private CompletableFuture<TxnResponse> answer(
+            final ApiCall<?> call, final StoreAccess access, final TxnRequest request, final KvTxnResult first, final boolean isShort) {
+        final List<Executed> executed = new ArrayList<>();
+        final List<Boolean> branches = new ArrayList<>();
+        Results.flatten(request, first, executed, branches);
+        final ResponseHeader header = headers.at(first.revision());
+        final CompletableFuture<List<Found>> results = isShort
+                ? CompletableFuture.completedFuture(executed.stream()
+                        .map(each -> Results.found(each.operation().requestRange(), each.result()))
+                        .toList())
+                : LongRead.complete(
+                        access,
+                        ReadMode.LINEARIZABLE,
+                        new KvPagedTxn(Translation.transaction(request), first).reads(),
+                        executed.stream().map(Executed::operation).toList(),
+                        call.memory());
+        return results.thenApply(all -> Results.transaction(request, all.iterator(), branches.iterator(), header));
     }
 
     /** Compacts the history. This node applies the compaction before it answers, even if it is a follower. */
@@ -120,9 +170,9 @@ final class KvService {
      * Returns the error that etcd would report for a put with a lease. The store's error may differ, because etcd checks the lease first,
      * but the store checks the key first.
      */
-    private static CompletableFuture<KvTxnResult> explain(
+    private static CompletableFuture<Found> explain(
             final StoreAccess access, final PutRequest request, final Throwable failure) {
-        final CompletableFuture<KvTxnResult> failed = CompletableFuture.failedFuture(failure);
+        final CompletableFuture<Found> failed = CompletableFuture.failedFuture(failure);
         return !EtcdError.KEY_NOT_FOUND.status().equals(EtcdError.statusOf(failure))
                 ? failed
                 : access.query(KvLeaseLayout.lease(request.lease(), new byte[0]), ReadMode.LINEARIZABLE)
@@ -132,72 +182,46 @@ final class KvService {
                         });
     }
 
-    /** @param revision revision of the read; 0 or less for the newest one */
-    private static CompletableFuture<KvRecords> read(
-            final StoreAccess access, final KvRead read, final long revision, final ReadMode mode) {
-        final byte[] query = read.toQuery();
-        return readWhole(
-                () -> access.query(query, mode).thenApply(KvRecords::decode),
-                first -> access.readAll(new KvPagedRead(read, first, revision > 0 ? revision : first.revision()), mode),
-                MOST_ATTEMPTS);
-    }
-
-    /** Executes a transaction that only reads. */
-    static CompletableFuture<KvTxnResult> read(final StoreAccess access, final KvTxn transaction) {
-        final byte[] query = transaction.toQuery();
-        return readWhole(
-                () -> access.query(query, ReadMode.LINEARIZABLE).thenApply(KvTxnResult::decode),
-                first -> complete(access, transaction, first),
-                MOST_ATTEMPTS);
-    }
-
     /**
      * Reads a result that may need several responses. Starts again if its revision is compacted before all parts are read.
      *
      * @param start reads the first part
      * @param rest reads the other parts, and returns the whole result
      */
-    private static <R extends KvResult> CompletableFuture<R> readWhole(
-            final Supplier<CompletableFuture<R>> start,
-            final Function<R, CompletableFuture<R>> rest,
+    private static <R> CompletableFuture<R> readWhole(
+            final ApiCall<?> call,
+            final Supplier<CompletableFuture<byte[]>> start,
+            final Function<byte[], CompletableFuture<R>> rest,
             final int attempts) {
-        return start.get()
-                .thenCompose(first -> first.isWhole()
-                        ? CompletableFuture.completedFuture(first)
-                        : rest.apply(first)
-                                .exceptionallyCompose(failure -> attempts > 1 && isCompacted(failure)
-                                        ? readWhole(start, rest, attempts - 1)
-                                        : CompletableFuture.failedFuture(failure)));
+        return start.get().thenCompose(first -> rest.apply(first).exceptionallyCompose(failure -> {
+            if (attempts == 1 || !isCompacted(failure)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            call.memory().clear();
+            return readWhole(call, start, rest, attempts - 1);
+        }));
     }
 
-    /**
-     * Executes a transaction that may write. Reading the records of the result can fail after the transaction was executed. That error must
-     * not look like a rejection, because the client would then repeat the write.
-     */
-    static CompletableFuture<KvTxnResult> write(final StoreAccess access, final KvTxn transaction) {
+    /** Executes one put or delete. */
+    private static CompletableFuture<Found> write(
+            final ApiCall<?> call, final StoreAccess access, final RequestOp request, final KvOperation operation) {
+        final KvTxn transaction = KvTxn.create().then(operation);
         return access.command(transaction.toCommand()).thenCompose(response -> {
             final KvTxnResult first = KvTxnResult.decode(response);
             if (first.isWhole()) {
-                return CompletableFuture.completedFuture(first);
+                return CompletableFuture.completedFuture(Results.found(null, first.records(0)));
             }
-            return complete(access, transaction, first).exceptionally(failure -> {
-                throw Status.UNKNOWN
-                        .withDescription("balsa: the request was executed, but its records cannot be read: "
-                                + EtcdError.statusOf(failure).getDescription())
-                        .asRuntimeException();
-            });
+            final List<KvPagedRead> reads = new KvPagedTxn(transaction, first).reads();
+            return afterWrite(() -> LongRead.complete(access, ReadMode.LINEARIZABLE, reads, List.of(request), call.memory()))
+                    .thenApply(all -> all.get(0));
         });
     }
 
-    /** Reads the records that did not fit into the response of the store. */
-    private static CompletableFuture<KvTxnResult> complete(
-            final StoreAccess access, final KvTxn transaction, final KvTxnResult first) {
-        final KvPagedTxn paged = new KvPagedTxn(transaction, first);
-        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-        for (final KvPagedRead read : paged.reads()) {
-            last = last.thenCompose(done -> access.readAll(read, ReadMode.LINEARIZABLE));
-        }
-        return last.thenApply(done -> paged.result());
+    /** Reads the records of an executed write. Any error then says that the write was executed. */
+    private static <R> CompletableFuture<R> afterWrite(final Supplier<CompletableFuture<R>> records) {
+        return CompletableFuture.completedFuture(records).thenCompose(Supplier::get).exceptionally(failure -> {
+            throw ServedCall.executedBut(failure).asRuntimeException();
+        });
     }
 
     private static boolean isCompacted(final Throwable failure) {

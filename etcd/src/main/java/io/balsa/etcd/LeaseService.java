@@ -13,16 +13,19 @@ import io.balsa.etcd.LeaseMessages.LeaseRevokeResponse;
 import io.balsa.etcd.LeaseMessages.LeaseStatus;
 import io.balsa.etcd.LeaseMessages.LeaseTimeToLiveRequest;
 import io.balsa.etcd.LeaseMessages.LeaseTimeToLiveResponse;
+import io.balsa.etcd.memory.CallMemory;
+import io.balsa.etcd.protobuf.SpooledList;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvLease;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvStatus;
 import io.grpc.MethodDescriptor;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Lease}. */
 final class LeaseService {
@@ -70,15 +73,14 @@ final class LeaseService {
                                 PATH + "timetolive",
                                 LeaseTimeToLiveRequest.class,
                                 LeaseTimeToLiveResponse.class,
-                                (call, request) ->
-                                        readKeys(store.as(call.token()), request, new byte[0], new ArrayList<>()))
+                                this::timeToLive)
                         .alsoAt(OLD_PATH + "timetolive"),
                 ApiMethod.unary(
                                 NAME + "LeaseLeases",
                                 PATH + "leases",
                                 LeaseLeasesRequest.class,
                                 LeaseLeasesResponse.class,
-                                (call, request) -> leases(store.as(call.token()), 0, new ArrayList<>()))
+                                (call, request) -> leases(call))
                         .alsoAt(OLD_PATH + "leases"));
     }
 
@@ -98,58 +100,100 @@ final class LeaseService {
                 .thenApply(response -> new LeaseRevokeResponse(header(response)));
     }
 
-    /** Reads a lease, and those of its keys that follow the given key. Sends more queries if the keys do not fit into one response. */
-    private CompletableFuture<LeaseTimeToLiveResponse> readKeys(
-            final StoreAccess access,
-            final LeaseTimeToLiveRequest request,
-            final byte[] after,
-            final List<byte[]> keys) {
-        return access.query(KvLeaseLayout.lease(request.id(), after), ReadMode.LINEARIZABLE)
-                .thenCompose(response -> {
-                    final KvLease lease;
-                    try {
-                        lease = KvLeaseLayout.decodeLease(request.id(), response);
-                    } catch (final KvException e) {
-                        if (e.status() != KvStatus.LEASE_NOT_FOUND) {
-                            throw e;
-                        }
-                        return CompletableFuture.completedFuture(
-                                new LeaseTimeToLiveResponse(headers.at(e.revision()), request.id(), -1, 0, List.of()));
-                    }
-                    if (request.keys()) {
-                        keys.addAll(lease.keys());
-                        if (KvLeaseLayout.hasMore(response)) {
-                            return readKeys(access, request, keys.get(keys.size() - 1), keys);
-                        }
-                    }
-                    return CompletableFuture.completedFuture(new LeaseTimeToLiveResponse(
-                            header(response),
-                            request.id(),
-                            lease.remainingMs() / MS_PER_S,
-                            lease.ttlMs() / MS_PER_S,
-                            keys));
-                });
+    private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(final ApiCall<?> call, final LeaseTimeToLiveRequest request) {
+        call.markReadOnly();
+        final LeaseKeys keys = new LeaseKeys(request, request.keys() ? SpooledList.ofBytes(call.memory()) : List.of());
+        return QueryLoop.run(store.as(call.token()), ReadMode.LINEARIZABLE, keys)
+                .thenApply(done -> Objects.requireNonNull(keys.answer));
     }
 
-    /** Reads all leases whose ids follow the given id, with as many queries as necessary. */
-    private CompletableFuture<LeaseLeasesResponse> leases(
-            final StoreAccess access, final long afterId, final List<KvLease> leases) {
-        return access.query(KvLeaseLayout.leases(afterId), ReadMode.LINEARIZABLE)
-                .thenCompose(response -> {
-                    leases.addAll(KvLeaseLayout.decodeLeases(response));
-                    if (KvLeaseLayout.hasMore(response)) {
-                        return leases(access, leases.get(leases.size() - 1).id(), leases);
-                    }
-                    return CompletableFuture.completedFuture(new LeaseLeasesResponse(
-                            header(response),
-                            leases.stream()
-                                    .sorted(Comparator.comparingLong(KvLease::remainingMs))
-                                    .map(lease -> new LeaseStatus(lease.id()))
-                                    .toList()));
-                });
+    private CompletableFuture<LeaseLeasesResponse> leases(final ApiCall<?> call) {
+        call.markReadOnly();
+        final CallMemory memory = call.memory();
+        final AllLeases leases = new AllLeases(memory);
+        return QueryLoop.run(store.as(call.token()), ReadMode.LINEARIZABLE, leases)
+                .thenCompose(done -> memory.process(leases::answer));
     }
 
     private ResponseHeader header(final byte[] response) {
         return headers.at(KvResponses.revision(response));
+    }
+
+    /** Reads a lease, and its keys if the client wants them. */
+    private final class LeaseKeys implements QueryLoop.Reader {
+        private final LeaseTimeToLiveRequest request;
+        private final List<byte[]> keys;
+        private byte[] lastKey = new byte[0];
+        private @Nullable LeaseTimeToLiveResponse answer;
+
+        LeaseKeys(final LeaseTimeToLiveRequest request, final List<byte[]> keys) {
+            this.request = request;
+            this.keys = keys;
+        }
+
+        @Override
+        public byte @Nullable [] nextQuery() {
+            return answer == null ? KvLeaseLayout.lease(request.id(), lastKey) : null;
+        }
+
+        @Override
+        public void onResponse(final byte[] response) {
+            final KvLease lease;
+            try {
+                lease = KvLeaseLayout.decodeLease(request.id(), response);
+            } catch (final KvException e) {
+                if (e.status() != KvStatus.LEASE_NOT_FOUND) {
+                    throw e;
+                }
+                answer = new LeaseTimeToLiveResponse(headers.at(e.revision()), request.id(), -1, 0, List.of());
+                return;
+            }
+            if (request.keys()) {
+                keys.addAll(lease.keys());
+            }
+            if (request.keys() && KvLeaseLayout.hasMore(response)) {
+                lastKey = lease.keys().get(lease.keys().size() - 1);
+            } else {
+                answer = new LeaseTimeToLiveResponse(
+                        header(response), request.id(), lease.remainingMs() / MS_PER_S, lease.ttlMs() / MS_PER_S, keys);
+            }
+        }
+    }
+
+    private record ListedLease(long id, long remainingMs) {}
+
+    /** Reads all leases. Like etcd, the answer starts with the lease that ends first. */
+    private final class AllLeases implements QueryLoop.Reader {
+        private final CallMemory memory;
+        private final SpooledList<ListedLease> leases;
+        private long lastId;
+        private long revision;
+        private boolean hasMore = true;
+
+        AllLeases(final CallMemory memory) {
+            this.memory = memory;
+            leases = SpooledList.of(ListedLease.class, memory);
+        }
+
+        @Override
+        public byte @Nullable [] nextQuery() {
+            return hasMore ? KvLeaseLayout.leases(lastId) : null;
+        }
+
+        @Override
+        public void onResponse(final byte[] response) {
+            for (final KvLease lease : KvLeaseLayout.decodeLeases(response)) {
+                leases.add(new ListedLease(lease.id(), lease.remainingMs()));
+                lastId = lease.id();
+            }
+            hasMore = KvLeaseLayout.hasMore(response);
+            revision = KvResponses.revision(response);
+        }
+
+        LeaseLeasesResponse answer() {
+            final List<LeaseStatus> ids = SpooledList.of(LeaseStatus.class, memory);
+            leases.sorted(Comparator.comparingLong(ListedLease::remainingMs)).forEach(each -> ids.add(new LeaseStatus(each.id())));
+            return new LeaseLeasesResponse(headers.at(revision), ids);
+        }
     }
 }

@@ -6,12 +6,16 @@
  *     HttpDetector   sends each connection to gRPC or to HTTP/1.1
  *     GrpcCalls      methods over gRPC; the package grpc implements the protocol
  *     HttpCalls      methods as JSON, and the NodePages, such as /health
+ *       HttpBodies, HttpAnswers   count the bytes of one connection
  *   ApiMethod        one method of etcd's API: names, types of its messages, handler
  *     ApiCall        one call, over gRPC or HTTP
+ *     ServedCall     finds memory for its answer, and ends it; the package memory has the limits
  *   *Service         the methods of one service of etcd
  *   *Messages        their messages
  *   Translation      translates requests of etcd into requests to the store
  *   Results          translates results of the store into answers of etcd
+ *   LongRead         collects a long result outside the heap
+ *   Renewals         the keep-alive stream of one client
  *   WatchStream      the watches of one client
  *   Locks            locks and elections
  *   NodeStoreAccess  access to the store, through the node of this process

@@ -48,7 +48,7 @@ final class ManyClientsTest {
     @BeforeEach
     void start() throws IOException {
         final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
-        node = new GatewayProcess(folder, 1, "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1), ports.get(2));
+        node = new GatewayProcess(folder, 1, "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1), ports.get(2), "256m");
         writer = new ApiClient(node.port());
         put(SHARED, 1);
     }

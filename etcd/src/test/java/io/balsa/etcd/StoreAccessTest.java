@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.KvMessages.RangeRequest;
+import io.balsa.etcd.KvMessages.TxnRequest;
+import io.balsa.etcd.KvMessages.TxnResponse;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.MessageType;
-import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvPut;
-import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRead;
 import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvState;
@@ -24,6 +23,7 @@ import io.balsa.kv.KvUsers;
 import io.balsa.kv.history.HistoryLimits;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -96,7 +96,7 @@ final class StoreAccessTest {
 
             final KvService service = new KvService(forgetful, new Headers(node.node(), () -> 0), 1);
 
-            assertThat(service.range(forgetful, all).get().kvs()).hasSize(2);
+            assertThat(service.range(new RecordedCall<>(), all).get().kvs()).hasSize(2);
         }
     }
 
@@ -111,17 +111,20 @@ final class StoreAccessTest {
                                 .toCommand())
                         .get();
             }
-            final KvTxn read = KvTxn.create().then(KvRead.of(KvRange.all()));
-            final KvTxn delete = KvTxn.create().then(KvDelete.of(KvRange.all()).withPrevious());
+            final String all = "{\"key\":\"AA==\",\"range_end\":\"AA==\"";
+            final String read = "\"request_range\":" + all + "}";
+            final String delete = "\"request_delete_range\":" + all + ",\"prev_kv\":true}";
 
-            assertThat(KvService.read(new ForgetsOnce(store, new AtomicInteger()), read)
-                            .get()
-                            .records(0)
-                            .records())
-                    .hasSize(3);
-            assertThatThrownBy(KvService.write(new ForgetsOnce(store, new AtomicInteger(1)), delete)::get)
+            final TxnResponse answer = execute(node, new ForgetsOnce(store, new AtomicInteger()), read).get();
+            assertThat(Objects.requireNonNull(answer.responses().get(0).responseRange()).kvs()).hasSize(3);
+            assertThatThrownBy(execute(node, new ForgetsOnce(store, new AtomicInteger(1)), delete)::get)
                     .hasMessageContaining("UNKNOWN: balsa: the request was executed");
         }
+    }
+
+    private static CompletableFuture<TxnResponse> execute(final GatewayNode node, final StoreAccess store, final String operation) {
+        final TxnRequest request = JsonReader.read(MessageType.of(TxnRequest.class), ("{\"success\":[{" + operation + "}]}").getBytes(UTF_8));
+        return new KvService(store, new Headers(node.node(), () -> 0), 1).transaction(new RecordedCall<>(), request);
     }
 
     /** Changes the store after the first query, and forgets all earlier revisions. */

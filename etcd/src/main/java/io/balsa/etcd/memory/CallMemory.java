@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * <p>Threading: any thread. Errors: an exception with the status for the client, if there is no memory or the call has ended.
  */
 public final class CallMemory {
-    /** Work on this many bytes takes about as long as the decoding of one response of the store. */
-    private static final int MOST_INLINE_BYTES = 2 << 20;
+    /** Work on this many bytes is too short to delay other calls, and should not wait behind a long sort. */
+    private static final int MOST_INLINE_BYTES = 512 << 10;
 
     /** Each worker needs a few MiB of heap, so their number is fixed. Idle workers end. */
     private static final Executor WORKERS = workers(2);
@@ -57,6 +57,11 @@ public final class CallMemory {
         heapBytes += bytes;
     }
 
+    /** Returns whether the call should avoid {@link #countHeap} where it can. */
+    public boolean isHeapScarce() {
+        return memory.unaryAnswers().isScarce();
+    }
+
     /** Runs work that passes over the whole answer. Long work runs on another thread, so that it delays no other calls. */
     public <T> CompletableFuture<T> process(final Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, usedBytes() > MOST_INLINE_BYTES ? WORKERS : Runnable::run);
@@ -66,8 +71,7 @@ public final class CallMemory {
         return heapBytes + spools.stream().mapToLong(Spool::lengthBytes).sum();
     }
 
-    /** Throws an exception if the call has ended. */
-    public synchronized void checkNotReleased() {
+    private void checkNotReleased() {
         if (isReleased) {
             throw Status.CANCELLED.asRuntimeException();
         }

@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.etcd.memory.Spool;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -14,8 +15,10 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One connection without a socket. The test decides when time passes. */
 final class GrpcServerTest implements GrpcStream.Listener {
@@ -185,6 +190,141 @@ final class GrpcServerTest implements GrpcStream.Listener {
         assertThat(sent()).contains("too many requests");
     }
 
+    @Test
+    void shouldNotExecuteACallAfterItsDeadline() throws Exception {
+        final GrpcStream late = open("grpc-timeout", "5m");
+        reaction = GrpcServerTest::throwError;
+        channel.advanceTimeBy(5, TimeUnit.MILLISECONDS);
+
+        receive(DATA, Http2Flags.END_STREAM, late.id, new byte[5]);
+
+        assertThat(sent()).contains("context deadline exceeded");
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void shouldFinishAcceptedCallsAndRefuseNewOnesWhenItStops() throws Exception {
+        final GrpcStream put = open();
+        final GrpcStream watch = open();
+        watch.expectLongWait();
+
+        GrpcServer.tryStop(channel);
+        open();
+        pass(GrpcServer.STOP_TIMEOUT_MS / 2);
+        put.end("done".getBytes(ISO_8859_1), Status.OK);
+        pass(GrpcServer.STOP_TIMEOUT_MS / 4);
+
+        assertThat(streams).extracting(GrpcStream::isCancelled).containsExactly(false, true);
+        assertThat(payloads(Http2FrameTypes.GO_AWAY)).containsExactly("0000000300000000");
+        assertThat(sent()).contains("server stopped", "done");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldStopAlthoughACallNeverEnds() throws Exception {
+        final GrpcStream stuck = open();
+
+        GrpcServer.tryStop(channel);
+        pass(GrpcServer.STOP_TIMEOUT_MS);
+
+        assertThat(stuck.isCancelled()).isTrue();
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    /** Empty data, priority, reset, settings and ping with their acknowledgements, go-away, and an unknown type. */
+    @ParameterizedTest
+    @CsvSource({"0,0,1,0", "2,0,1,5", "3,0,3,4", "4,0,0,0", "4,1,0,0", "6,0,0,8", "6,1,0,8", "7,0,0,8", "99,0,0,0"})
+    void shouldCloseTheConnectionWhenItIsFlooded(final int type, final int flags, final int id, final int length) throws Exception {
+        open();
+        final ByteBuf frames = Unpooled.buffer();
+        for (int i = 0; i <= FloodGuard.MAX_CREDIT + GrpcConnection.MAX_STREAMS; i++) {
+            frames.writeInt(length << 8 | type).writeByte(flags).writeInt(id).writeZero(length);
+        }
+
+        channel.writeInbound(frames);
+
+        assertThat(payloads(Http2FrameTypes.GO_AWAY)).containsOnly("000000010000000b");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldCloseTheConnectionWhenHeadersNeverEnd() {
+        receive(HEADERS, 0, 1, new byte[0]);
+        for (int i = 0; i < 100 && channel.isOpen(); i++) {
+            receive(Http2FrameTypes.CONTINUATION, 0, 1, new byte[0]);
+        }
+
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldStartNoMoreCallsAfterManyRapidResets() throws Exception {
+        final GrpcStream put = open();
+
+        for (int i = 0; i <= FloodGuard.MAX_CREDIT; i++) {
+            assertThat(streams).hasSize(i + 1);
+            cancel(open());
+        }
+        open();
+
+        assertThat(streams).hasSize(FloodGuard.MAX_CREDIT + 2);
+        assertThat(payloads(Http2FrameTypes.GO_AWAY)).hasSize(1);
+        assertThat(put.isCancelled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"answered", "ended", "slow"})
+    void shouldLetAClientCancelAnyNumberOfCalls(final String kind) throws Exception {
+        for (int i = 0; i <= FloodGuard.MAX_CREDIT; i++) {
+            final GrpcStream stream = open();
+            if (kind.equals("answered")) {
+                stream.send(new byte[1]);
+                channel.runPendingTasks();
+                receive(Http2FrameTypes.PING, 0, 0, new byte[8]);
+            } else if (kind.equals("ended")) {
+                stream.end(null, Status.OK);
+            }
+        }
+        pass(kind.equals("slow") ? 100 : 0);
+
+        streams.forEach(this::cancel);
+
+        assertThat(payloads(Http2FrameTypes.GO_AWAY)).isEmpty();
+    }
+
+    @Test
+    void shouldGiveNoWindowWhileTheListenerHoldsManyRequests() throws Exception {
+        final GrpcStream stream = open();
+        stream.holdRequests(ROOM_BYTES);
+        final int length = FrameWriter.MAX_PAYLOAD_BYTES;
+        for (int sent = 0; sent < GrpcConnection.WINDOW_BYTES / 2; sent += length) {
+            receive(DATA, 0, stream.id, ByteBuffer.allocate(length).putInt(1, length - 5).array());
+        }
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).as("only for the connection").hasSize(2);
+
+        stream.releaseRequests(ROOM_BYTES);
+        channel.runPendingTasks();
+
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).hasSize(3);
+    }
+
+    @Test
+    void shouldReleaseAllMemoryOfCancelledCalls() throws Exception {
+        open().holdRequests(100);
+        cancel(open());
+        for (final GrpcStream stream : streams) {
+            final Spool answer = new Spool(server.memory);
+            answer.write(new byte[1 << 20]);
+            stream.end(answer);
+        }
+        channel.runPendingTasks();
+        assertThat(server.memory.usedBytes()).isPositive();
+
+        cancel(streams.get(0));
+
+        assertThat(server.memory.usedBytes()).isZero();
+    }
+
     @Override
     public void onRequest(final byte[] request) {
         reaction.run();
@@ -240,6 +380,31 @@ final class GrpcServerTest implements GrpcStream.Listener {
                 .writeByte(flags)
                 .writeInt(id)
                 .writeBytes(payload));
+    }
+
+    private void cancel(final GrpcStream stream) {
+        receive(Http2FrameTypes.RST_STREAM, 0, stream.id, new byte[4]);
+    }
+
+    private void pass(final long timeMs) {
+        channel.runPendingTasks();
+        channel.advanceTimeBy(timeMs, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+        channel.runPendingTasks();
+    }
+
+    /** Returns the sent frames of one type, as hexadecimal text. */
+    private List<String> payloads(final int type) {
+        final ByteBuf all = Unpooled.wrappedBuffer(sent().getBytes(ISO_8859_1));
+        final List<String> payloads = new ArrayList<>();
+        while (all.isReadable()) {
+            final ByteBuf header = all.readSlice(9);
+            final ByteBuf payload = all.readSlice(header.readMedium());
+            if (header.readByte() == type) {
+                payloads.add(ByteBufUtil.hexDump(payload));
+            }
+        }
+        return payloads;
     }
 
     private String sent() {

@@ -1,0 +1,115 @@
+package io.balsa.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.ReadMode;
+import io.balsa.etcd.LeaseMessages.LeaseKeepAliveRequest;
+import io.balsa.etcd.LeaseMessages.LeaseKeepAliveResponse;
+import io.balsa.kv.KvLeaseLayout;
+import io.balsa.kv.KvRequestLayout;
+import io.balsa.kv.KvResponseLayout;
+import io.balsa.kv.KvStatus;
+import io.grpc.Status;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One keep-alive stream. Its commands wait until the test lets them reach the node. */
+final class RenewalsTest implements StoreAccess {
+    private static final int COUNT = 10_000;
+    private static final long FOREIGN = -1;
+
+    @TempDir
+    private static Path folder;
+
+    private static GatewayNode node;
+    private static NodeStoreAccess store;
+
+    private final RecordedCall<LeaseKeepAliveResponse> call = new RecordedCall<>();
+    private final Renewals renewals = new Renewals(call, this, Headers::nested);
+    private final CompletableFuture<Void> gate = new CompletableFuture<>();
+    private final AtomicInteger commands = new AtomicInteger();
+    private int refusals;
+
+    @BeforeAll
+    static void start() {
+        node = GatewayNode.start(folder);
+        store = new NodeStoreAccess(node.node());
+        store.keepHistory();
+        store.command(KvLeaseLayout.grant(7, 600_000)).join();
+    }
+
+    @AfterAll
+    static void stop() {
+        store.close();
+        node.close();
+    }
+
+    @Test
+    void shouldAnswerABurstInOrderWithFewCommands() throws Exception {
+        send(LongStream.rangeClosed(1, COUNT));
+
+        assertThat(call.result.get()).isEqualTo(Status.OK);
+        assertThat(answeredIds()).isEqualTo(LongStream.rangeClosed(1, COUNT).toArray());
+        assertThat(call.answers).allMatch(answer -> answer.ttl() == (answer.id() == 7 ? 600 : 0));
+        assertThat(commands).hasValue(2 + COUNT / Renewals.MAX_BATCH);
+    }
+
+    @Test
+    void shouldRenewTheLeasesBeforeAForeignOne() throws Exception {
+        send(LongStream.rangeClosed(1, 100).map(id -> id == 78 ? FOREIGN : id));
+
+        assertThat(call.result.get()).isEqualTo(EtcdError.PERMISSION_DENIED.status());
+        assertThat(answeredIds()).isEqualTo(LongStream.range(1, 78).toArray());
+    }
+
+    @Test
+    void shouldWaitForAClientThatDoesNotReadAndForAFreeSlot() throws Exception {
+        call.isReady = false;
+        refusals = 1;
+        send(LongStream.of(7, 7));
+        assertThat(commands).hasValue(0);
+
+        call.isReady = true;
+        renewals.onReady();
+
+        assertThat(call.result.get()).isEqualTo(Status.OK);
+        assertThat(answeredIds()).containsExactly(7, 7);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> command(final byte[] command) {
+        if (commands.incrementAndGet() <= refusals) {
+            return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
+        }
+        for (int at = KvRequestLayout.HEADER_LENGTH; at < command.length; at += Long.BYTES) {
+            if (new UnsafeBuffer(command).getLong(at) == FOREIGN) {
+                final byte[] denial = new byte[64];
+                KvResponseLayout.putHeader(new UnsafeBuffer(denial), KvStatus.PERMISSION_DENIED, 0, 0);
+                return CompletableFuture.completedFuture(denial);
+            }
+        }
+        return gate.thenCompose(open -> store.command(command));
+    }
+
+    @Override
+    public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+        return store.query(query, mode);
+    }
+
+    private void send(final LongStream ids) {
+        ids.forEach(id -> renewals.onRequest(new LeaseKeepAliveRequest(id)));
+        renewals.onLastRequest();
+        gate.complete(null);
+    }
+
+    private long[] answeredIds() {
+        return call.answers.stream().mapToLong(LeaseKeepAliveResponse::id).toArray();
+    }
+}
