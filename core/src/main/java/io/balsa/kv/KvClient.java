@@ -285,7 +285,10 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException if the store rejects the transaction, see {@link KvStatus}; nothing is changed
      */
     public KvTxnResult transact(final KvTxn transaction) {
-        return KvTxnResult.decode(commands.apply(transaction.toCommand()));
+        final KvTxnResult result = KvTxnResult.decode(commands.apply(KvPagedTxn.deferring(transaction.toCommand())));
+        return result.isWhole()
+                ? result
+                : KvPagedTxn.withDeferred(transaction, result, readers.apply(ReadMode.LINEARIZABLE));
     }
 
     /**

@@ -1,15 +1,93 @@
 package io.balsa.kv;
 
+import io.balsa.kv.store.RecordCursor;
 import io.balsa.kv.store.RecordView;
+import io.balsa.kv.store.RevisionStore;
+import io.balsa.kv.store.Selection;
+import io.balsa.kv.store.Summary;
 
-/** Compares records with the conditions of a transaction, see {@link KvCompare}. Threading: stateless. */
+/**
+ * Evaluates the conditions of a transaction, see {@link KvCompare}.
+ *
+ * <p>The exact summary of a range decides most conditions about revisions. Other conditions are compared key by key. A transaction cannot
+ * pause, so the number of these keys is limited. That number is the same on all replicas.
+ *
+ * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
+ */
 final class KvConditions {
+    /** Maximum number of keys in ranges that one transaction compares one by one. */
+    static final int MOST_KEYS = 50_000;
+
+    /** A key counts once more for each such number of bytes in the expected value. */
+    private static final int BYTES_PER_KEY = 1024;
+
     private static final KvCompare.Property[] PROPERTIES = KvCompare.Property.values();
     private static final KvCompare.Relation[] RELATIONS = KvCompare.Relation.values();
 
-    private KvConditions() {}
+    private final RevisionStore store;
+    private final RecordCursor cursor;
+    private final Selection selection = new Selection();
+    private long keysLeft;
 
-    static boolean holds(final KvItem condition, final RecordView entry) {
+    KvConditions(final RevisionStore store) {
+        this.store = store;
+        cursor = store.newCursor();
+    }
+
+    /** Begins a transaction of a command version. */
+    void begin(final int version) {
+        keysLeft = version >= KvRequestLayout.BOUNDED_READS_SINCE ? MOST_KEYS : Long.MAX_VALUE;
+    }
+
+    /** Returns whether the transaction has compared too many keys. The results of {@link #isFulfilled} are then undefined. */
+    boolean isOverLimit() {
+        return keysLeft < 0;
+    }
+
+    /** Returns whether a condition holds for all keys in its range. */
+    boolean isFulfilled(final KvItem condition) {
+        if (condition.isOneKey()) {
+            final boolean exists = cursor.find(condition.buffer(), condition.keyOffset(), condition.keyLength());
+            return exists ? holds(condition, cursor.record()) : holdsWithoutKey(condition);
+        }
+        final Summary range = store.summarize(condition.range(selection));
+        if (range.count() == 0) {
+            return holdsWithoutKey(condition);
+        }
+        return switch (property(condition)) {
+            case CREATE_REVISION ->
+                holdsFor(condition, range.minCreate())
+                        && holdsFor(condition, range.maxCreate())
+                        && holdsBetween(condition, range.minCreate(), range.maxCreate());
+            case MOD_REVISION ->
+                holdsFor(condition, range.maxMod()) && holdsBetween(condition, range.minCreate(), range.maxMod());
+            case CHANGE_COUNT -> holdsBetween(condition, 1, Long.MAX_VALUE);
+            case LEASE, VALUE -> holdsForEach(condition);
+        };
+    }
+
+    /** Evaluates a condition about a number that is within the given bounds for all keys. */
+    private boolean holdsBetween(final KvItem condition, final long least, final long most) {
+        final long nearest = Math.max(least, Math.min(most, condition.number()));
+        return (holdsFor(condition, least) && holdsFor(condition, most) && holdsFor(condition, nearest))
+                || holdsForEach(condition);
+    }
+
+    private boolean holdsForEach(final KvItem condition) {
+        for (boolean more = cursor.start(selection, false); more; more = cursor.next()) {
+            keysLeft -= 1 + condition.valueLength() / BYTES_PER_KEY;
+            if (isOverLimit() || !holds(condition, cursor.record())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean holdsFor(final KvItem condition, final long number) {
+        return isRelated(condition, Long.compare(number, condition.number()));
+    }
+
+    private static boolean holds(final KvItem condition, final RecordView entry) {
         return isRelated(
                 condition,
                 switch (property(condition)) {
@@ -26,9 +104,8 @@ final class KvConditions {
      * Returns whether a condition holds for a key that does not exist. All numeric properties are then 0, and every comparison of the value
      * is false.
      */
-    static boolean holdsWithoutKey(final KvItem condition) {
-        return property(condition) != KvCompare.Property.VALUE
-                && isRelated(condition, Long.compare(0, condition.number()));
+    private static boolean holdsWithoutKey(final KvItem condition) {
+        return property(condition) != KvCompare.Property.VALUE && holdsFor(condition, 0);
     }
 
     private static KvCompare.Property property(final KvItem condition) {

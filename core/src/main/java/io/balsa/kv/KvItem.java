@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.kv.store.KeyOrder;
+import io.balsa.kv.store.Selection;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -10,6 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one owner. Ownership: the wrapped buffer is borrowed until the next {@link #wrap}.
  */
 final class KvItem {
+    private static final KvSort[] SORTS = KvSort.values();
+
     private DirectBuffer buffer = new UnsafeBuffer(0, 0);
     private int offset;
     private int keyLength;
@@ -90,6 +93,35 @@ final class KvItem {
     /** Returns an option of a read. {@code index} is a constant such as {@code KvRead.LIMIT}. */
     long option(final int index) {
         return KvItemLayout.option(buffer, valueOffset(), index);
+    }
+
+    KvSort sort() {
+        return SORTS[order() & ~KvItemLayout.DESCENDING];
+    }
+
+    boolean isDescending() {
+        return (order() & KvItemLayout.DESCENDING) != 0;
+    }
+
+    /** Returns the maximum number of records of a read. */
+    long limit() {
+        return option(KvRead.LIMIT) > 0 ? option(KvRead.LIMIT) : Long.MAX_VALUE;
+    }
+
+    /** Selects all records of the item's range. */
+    Selection range(final Selection target) {
+        return target.range(buffer, keyOffset(), keyLength, rangeEndOffset(), endLength);
+    }
+
+    /** Selects the records of a read's range that are within its bounds for revisions. */
+    Selection wanted(final Selection target) {
+        range(target).createdIn(option(KvRead.MIN_CREATE_REVISION), upperBound(KvRead.MAX_CREATE_REVISION));
+        target.changedIn(option(KvRead.MIN_MOD_REVISION), upperBound(KvRead.MAX_MOD_REVISION));
+        return target;
+    }
+
+    private long upperBound(final int index) {
+        return option(index) == 0 ? Long.MAX_VALUE : option(index);
     }
 
     /** Returns the offset of the key at which an earlier read stopped. This read continues after that key. */

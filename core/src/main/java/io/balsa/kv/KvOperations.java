@@ -50,7 +50,8 @@ final class KvOperations {
             case KvRequestLayout.DELETE, KvRequestLayout.DELETE_IF_VERSION, KvRequestLayout.DELETE_IF_VALUE ->
                 keys.delete(response);
             case KvRequestLayout.TRANSACTION ->
-                transactions.apply(request.buffer(), request.valueOffset(), command.index(), response);
+                transactions.apply(
+                        request.buffer(), request.valueOffset(), command.index(), command.version(), response);
             case KvRequestLayout.COMPACT -> revisions.compact(response);
             case KvRequestLayout.LIMIT_HISTORY -> revisions.limitHistory(response);
             case KvRequestLayout.LEASE_GRANT ->

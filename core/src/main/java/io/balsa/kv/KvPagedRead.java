@@ -26,10 +26,13 @@ public final class KvPagedRead {
 
     /** Heap that a record needs besides its key and value: the object, two array headers, and an entry in a collection. */
     private static final int RECORD_BYTES = 144;
+    /** Heap for the records of the longest possible response, which has 8 MiB. */
+    private static final long PAGE_BYTES = (8L << 20) * RECORD_BYTES / KvResultLayout.RECORD_HEADER_LENGTH;
 
     private static final byte[] NONE = new byte[0];
 
     private final KvRead read;
+    private final Comparator<KvRecord> order;
     /** The read sees only the first {@code changeCount} changes of the transaction that created {@code revision}; 0 means all changes. */
     private final long changeCount;
 
@@ -41,6 +44,9 @@ public final class KvPagedRead {
     private @Nullable KvRecord partial;
 
     private long heldBytes;
+    private long mostHeldBytes = Long.MAX_VALUE;
+    /** The best candidate that was dropped because of {@link #mostHeldBytes}. */
+    private @Nullable KvRecord dropped;
     /** Number of records that have their place in the result, including those that the caller has taken. */
     private long doneCount;
 
@@ -89,7 +95,8 @@ public final class KvPagedRead {
         this.read = read;
         this.revision = revision;
         this.changeCount = changeCount;
-        candidates = new TreeSet<>(read.comparator());
+        order = read.comparator();
+        candidates = new TreeSet<>(order);
         lastKey = read.after();
     }
 
@@ -130,6 +137,7 @@ public final class KvPagedRead {
         } else if (KvSlices.isUnsupported(response)) {
             slices = null;
             mayDefer = false;
+            dropped = null;
             candidates.forEach(this::release);
             candidates.clear();
         } else {
@@ -154,7 +162,7 @@ public final class KvPagedRead {
 
     /**
      * Removes and returns the records that still wait to be sorted. A caller that sorts them itself calls this method after each response,
-     * and sends all queries to the same node. The caller sorts these records by {@link #order}, puts them after all those of
+     * and sends all queries to the same node. The caller sorts these records, puts them after all those of
      * {@link #takeRecords}, and applies the read's limit. In a sort by value, they have values even if the read asks only for keys.
      */
     public List<KvRecord> takeUnsorted() {
@@ -163,11 +171,6 @@ public final class KvPagedRead {
         candidates.clear();
         taken.forEach(this::release);
         return taken;
-    }
-
-    /** Returns the order of the result. */
-    public Comparator<KvRecord> order() {
-        return read.comparator();
     }
 
     /** Makes the read continue after a compaction of its revision, as long as the node still has the changes in memory. */
@@ -218,6 +221,19 @@ public final class KvPagedRead {
         return result();
     }
 
+    /** Like {@link #run}, but cuts the result if it is longer than any response. So the result needs only a limited amount of memory. */
+    KvRecords runOnePage(final UnaryOperator<byte[]> queries) {
+        mostHeldBytes = PAGE_BYTES;
+        for (byte[] query = nextQuery(); query != null; query = nextQuery()) {
+            if (!records.isEmpty() && heldBytes > mostHeldBytes) {
+                return new KvRecords(newestRevision, count, false, true, records);
+            }
+            onResponse(queries.apply(query));
+        }
+        final boolean isShort = dropped != null && doneCount < read.mostRecords();
+        return new KvRecords(newestRevision, count, !isShort && (hasMore || dropped != null), isShort, records);
+    }
+
     private void addPage(final KvRecords page) {
         if (newestRevision == 0) {
             newestRevision = page.revision();
@@ -263,10 +279,16 @@ public final class KvPagedRead {
             append(found);
             return;
         }
+        if (dropped != null && order.compare(found, dropped) > 0) {
+            return;
+        }
         candidates.add(hold(found));
         if (doneCount + candidates.size() > read.mostRecords()) {
             release(candidates.pollLast());
             hasMore = true;
+        }
+        while (heldBytes > mostHeldBytes && candidates.size() > 1) {
+            dropped = release(candidates.pollLast());
         }
     }
 

@@ -3,6 +3,7 @@ package io.balsa.kv;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class KvPagedTxn {
     private final KvTxnResult first;
+    private final List<Step> steps = new ArrayList<>();
     private final List<KvPagedRead> reads = new ArrayList<>();
 
     /** An executed put, delete or read. */
@@ -41,7 +43,6 @@ public final class KvPagedTxn {
     /** @param first the result that the store has returned for the transaction */
     public KvPagedTxn(final KvTxn transaction, final KvTxnResult first) {
         this.first = first;
-        final List<Step> steps = new ArrayList<>();
         addSteps(transaction, first, steps);
         final long all = steps.stream().mapToLong(Step::changeCount).sum();
         long before = 0;
@@ -71,7 +72,31 @@ public final class KvPagedTxn {
 
     /** Returns the complete result. */
     public KvTxnResult result() {
-        return completed(first, reads.iterator());
+        return completed(first, reads.stream().map(KvPagedRead::result).iterator());
+    }
+
+    /**
+     * Executes the reads that the node has deferred, and leaves all other results as they are.
+     *
+     * <p>A read that fails stays cut, and {@link KvClient#complete} repeats it or reports the error. An exception from this method would look
+     * like a rejection, and the caller might execute the transaction twice.
+     */
+    static KvTxnResult withDeferred(
+            final KvTxn transaction, final KvTxnResult first, final UnaryOperator<byte[]> queries) {
+        final KvPagedTxn paged = new KvPagedTxn(transaction, first);
+        final List<KvRecords> results = new ArrayList<>();
+        for (int i = 0; i < paged.steps.size(); i++) {
+            final KvRecords part = paged.steps.get(i).result;
+            try {
+                results.add(
+                        part.count() == KvResultLayout.DEFERRED
+                                ? paged.reads.get(i).runOnePage(queries)
+                                : part);
+            } catch (final RuntimeException e) {
+                results.add(part);
+            }
+        }
+        return completed(first, results.iterator());
     }
 
     private static void addSteps(final KvTxn transaction, final KvTxnResult result, final List<Step> steps) {
@@ -101,13 +126,10 @@ public final class KvPagedTxn {
         return new KvPagedRead(read, step.result, first.revision(), before);
     }
 
-    private static KvTxnResult completed(final KvTxnResult result, final Iterator<KvPagedRead> rest) {
+    private static KvTxnResult completed(final KvTxnResult result, final Iterator<KvRecords> rest) {
         final List<KvResult> results = new ArrayList<>();
         for (final KvResult each : result.results()) {
-            results.add(
-                    each instanceof KvTxnResult nested
-                            ? completed(nested, rest)
-                            : rest.next().result());
+            results.add(each instanceof KvTxnResult nested ? completed(nested, rest) : rest.next());
         }
         return new KvTxnResult(result.revision(), result.isThen(), results);
     }

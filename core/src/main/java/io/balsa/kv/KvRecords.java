@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  *
  * @param revision newest revision directly after the operation
  * @param count for a delete, the number of deleted keys. For a read, the number of keys in the range, regardless of the read's limit and
- *     bounds; 0 if the read continues an earlier read
+ *     bounds; 0 if the read continues an earlier read; -1 if a transaction's result is cut before the keys were counted
  * @param hasMore whether records were omitted because of the read's limit
  * @param isCut whether the response had no space for all records. To get the remaining records, send another read that starts after the
  *     last returned key, see {@link KvRead}. If this result is part of a transaction, get them with {@link KvClient#complete} instead

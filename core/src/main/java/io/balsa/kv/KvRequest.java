@@ -62,9 +62,13 @@ final class KvRequest {
             case KvRequestLayout.GET ->
                 check(length, valueLength == 0 && argument >= 0 && argument <= MAX_VALUE_LENGTH);
             case KvRequestLayout.SCAN -> checkScan(length);
-            case KvRequestLayout.TRANSACTION, KvRequestLayout.CHANGES -> checkItems(length, argument == 0);
+            case KvRequestLayout.TRANSACTION, KvRequestLayout.CHANGES ->
+                checkItems(length, keyLength == 0 && argument == 0);
             case KvRequestLayout.READ ->
-                checkItems(length, argument == 0 || (argument > 0 && version >= KvRequestLayout.INNER_READS_SINCE));
+                checkItems(
+                        length,
+                        (keyLength == 0 || version >= KvRequestLayout.BOUNDED_READS_SINCE)
+                                && (argument == 0 || (argument > 0 && version >= KvRequestLayout.INNER_READS_SINCE)));
             case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
                 check(length, keyLength == 0 && valueLength == 0);
             case KvRequestLayout.STATE, KvRequestLayout.ALARMS, KvRequestLayout.OWN_RIGHTS ->
@@ -106,14 +110,14 @@ final class KvRequest {
 
     /** Checks a request whose value field contains items in the format of {@link KvItemLayout}. */
     private KvStatus checkItems(final int length, final boolean hasMeaning) {
-        final KvStatus status = check(length, keyLength == 0 && hasMeaning);
+        final KvStatus status = check(length, hasMeaning);
         if (status != KvStatus.OK) {
             return status;
         }
         final boolean isValid =
                 switch (operation) {
                     case KvRequestLayout.TRANSACTION -> KvBlockCheck.isTransaction(buffer, keyOffset, valueLength);
-                    case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, keyOffset, valueLength);
+                    case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, valueOffset(), valueLength);
                     default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength);
                 };
         return isValid ? KvStatus.OK : KvStatus.MALFORMED;

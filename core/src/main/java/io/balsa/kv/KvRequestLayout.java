@@ -29,7 +29,7 @@ import org.agrona.MutableDirectBuffer;
  *   TRANSACTION           -            a transaction        0                                 -
  *   COMPACT               -            -                    oldest revision to keep           -
  *   LIMIT_HISTORY         -            three limits         0                                 -
- *   READ       (query)    -            a read               number of changes of its revision -
+ *   READ       (query)    slice start  a read               number of changes of its revision -
  *                                                           that the read sees, 0: all
  *   STATE      (query)    -            -                    0                                 -
  *   CHANGES    (query)    -            a range and the      0                                 -
@@ -66,6 +66,8 @@ public final class KvRequestLayout {
     static final int LEASE_TERMS_SINCE = 5;
     /** First command version in which a read can show the state between two operations of a transaction. */
     static final int INNER_READS_SINCE = 5;
+    /** First command version that limits the work of reads and conditions in a transaction. */
+    static final int BOUNDED_READS_SINCE = 6;
     /** First command version in which the search for an unused lease id does not try one id after the other. */
     static final int SCATTERED_IDS_SINCE = 6;
     /** First command version with the strict policy, with tokens that are extended by their use, and with {@link #REFUSED}. */

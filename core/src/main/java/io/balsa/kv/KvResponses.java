@@ -68,7 +68,8 @@ public final class KvResponses {
                     case PERMISSION_DENIED -> "the user may not do this; nothing was changed";
                     case TOO_MANY_KEYS ->
                         "a transaction cannot delete more than " + KvDelete.MAX_KEYS
-                                + " keys; nothing was changed. Delete the keys in several transactions";
+                                + " keys, or compare more than " + KvConditions.MOST_KEYS
+                                + " keys one by one; nothing was changed. Use several transactions with smaller ranges";
                     case ALARM ->
                         "a client has raised an alarm, so the store accepts no puts and no new leases; to end the alarm, run:"
                                 + " etcdctl alarm disarm";

@@ -20,6 +20,8 @@ final class KvResultWriter {
     private int recordCount;
     private int start;
     private int kind;
+    private final byte[] nextKey = new byte[KvRequestLayout.MAX_KEY_LENGTH];
+    private int nextKeyLength;
 
     /**
      * Begins a response.
@@ -96,6 +98,41 @@ final class KvResultWriter {
     /** Ends the result that was begun last. */
     void endResult(final int flags, final long count, final long revision) {
         KvResultLayout.putResult(buffer, start, used - start, kind, flags, recordCount, count, revision);
+    }
+
+    /** Ends the result that was begun last as a deferred one, and discards its records. */
+    void endDeferred(final long revision) {
+        used = start + KvResultLayout.RESULT_HEADER_LENGTH;
+        recordCount = 0;
+        endResult(KvResultLayout.IS_CUT, KvResultLayout.DEFERRED, revision);
+    }
+
+    /** Returns whether a response has room for a slice with one record, even with the longest keys. */
+    static boolean fitsSlice(final ResponseWriter target) {
+        return target.capacity()
+                > KvResultLayout.HEADER_LENGTH
+                        + KvResultLayout.RESULT_HEADER_LENGTH
+                        + KvResultLayout.RECORD_HEADER_LENGTH
+                        + 2 * KvRequestLayout.MAX_KEY_LENGTH;
+    }
+
+    /** Begins a slice, which is the only result of its response. */
+    void beginSlice() {
+        beginResult(KvItemLayout.READ);
+        limit -= KvRequestLayout.MAX_KEY_LENGTH;
+        nextKeyLength = 0;
+    }
+
+    /** Sets the first key of the next slice. */
+    void continueAt(final RecordView entry) {
+        nextKeyLength = entry.keyLength();
+        entry.keyBuffer().getBytes(entry.keyOffset(), nextKey, 0, nextKeyLength);
+    }
+
+    void endSlice(final int flags, final long count, final long revision) {
+        endResult(flags | KvResultLayout.IS_SLICE, count, revision);
+        buffer.putBytes(used, nextKey, 0, nextKeyLength);
+        used += nextKeyLength;
     }
 
     /** Ends the result of a nested transaction. */

@@ -27,16 +27,29 @@ final class KvRevisions {
     void read(final ResponseWriter response) {
         item.wrap(request.buffer(), request.valueOffset());
         final long changeCount = request.argument();
-        final KvStatus status = check(changeCount > 0);
+        final boolean isSlice = item.has(KvItemLayout.SLICE);
+        // A slice of a single key would run past that key, although the user's rights were checked only for the key.
+        final boolean canSlice = !item.isOneKey() && KvResultWriter.fitsSlice(response);
+        final boolean isValid = isSlice ? canSlice : request.keyLength() == 0;
+        final KvStatus status = isValid ? check(changeCount > 0) : KvStatus.MALFORMED;
         if (status != KvStatus.OK) {
             reads.answer(response, status);
             return;
         }
         results.begin(response, 1);
-        if (changeCount > 0) {
-            reads.runInside(item, changeCount, results);
-        } else {
-            reads.run(item, results);
+        reads.show(item, changeCount);
+        if (isSlice || (canSlice && item.has(KvItemLayout.MAY_DEFER))) {
+            store.visits().allow(KvReads.STEP_VISITS);
+        }
+        try {
+            if (isSlice) {
+                reads.runSlice(item, request, results);
+            } else {
+                reads.run(item, KvRequestLayout.COMMAND_VERSION, results);
+            }
+        } finally {
+            // A command must never pause.
+            store.visits().allow(Long.MAX_VALUE);
         }
         results.finish(response, true, 1, store.revision());
     }

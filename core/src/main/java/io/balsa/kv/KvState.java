@@ -66,7 +66,7 @@ public record KvState(
         buffer.putLong(FIRST, store.compactedRevision(), ORDER);
         buffer.putLong(FIRST + 8, store.firstRecorded(), ORDER);
         buffer.putLong(FIRST + 16, store.current().size(), ORDER);
-        buffer.putLong(FIRST + 24, store.usedBytes(), ORDER);
+        buffer.putLong(FIRST + 24, store.usedBytes() - store.forgottenBytes(), ORDER);
         buffer.putLong(FIRST + 32, store.historyBytes(), ORDER);
         buffer.putLong(FIRST + 40, store.limits().revisions(), ORDER);
         buffer.putLong(FIRST + 48, store.limits().bytes(), ORDER);

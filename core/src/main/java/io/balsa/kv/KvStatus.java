@@ -35,7 +35,7 @@ public enum KvStatus {
     WRONG_PASSWORD(13),
     /** The user may not do this; nothing was changed. */
     PERMISSION_DENIED(14),
-    /** The ranges to delete contain more than {@link KvDelete#MAX_KEYS} keys; nothing was changed. */
+    /** The ranges to delete contain more than {@link KvDelete#MAX_KEYS} keys, or the conditions compare too many; nothing was changed. */
     TOO_MANY_KEYS(15),
     /** A client has raised an alarm, see {@link KvAlarmLayout}; nothing was changed. */
     ALARM(16);

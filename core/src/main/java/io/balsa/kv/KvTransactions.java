@@ -18,11 +18,14 @@ final class KvTransactions {
     private final RevisionStore store;
     private final KvReads reads;
     private final KvResultWriter results;
+    private final KvConditions conditions;
+    private final KvDeferrals deferrals;
     private final KvItem item = new KvItem();
     /** The chosen branch of the transaction and of each nested transaction, in the order of execution. */
     private final KvDecisions decisions = new KvDecisions();
 
     private long version;
+    private int commandVersion;
     private int resultCount;
     /** Number of keys in the ranges that will be deleted. A key that is in two ranges counts twice. */
     private long deletedCount;
@@ -31,16 +34,28 @@ final class KvTransactions {
         this.store = store;
         this.reads = reads;
         this.results = results;
+        conditions = new KvConditions(store);
+        deferrals = new KvDeferrals(store);
     }
 
     /** Executes a transaction that {@link KvBlockCheck} has accepted. */
-    void apply(final DirectBuffer buffer, final int offset, final long index, final ResponseWriter response) {
+    void apply(
+            final DirectBuffer buffer,
+            final int offset,
+            final long index,
+            final int activeVersion,
+            final ResponseWriter response) {
         version = index;
+        commandVersion = activeVersion;
+        conditions.begin(commandVersion);
+        deferrals.begin(commandVersion >= KvRequestLayout.BOUNDED_READS_SINCE
+                && (KvItemLayout.blockFlags(buffer, offset) & KvItemLayout.MAY_DEFER) != 0
+                && KvResultWriter.fitsSlice(response));
         decisions.clear();
         resultCount = 0;
         deletedCount = 0;
         decide(buffer, offset);
-        KvStatus status = KvStatus.OK;
+        KvStatus status = conditions.isOverLimit() ? KvStatus.TOO_MANY_KEYS : KvStatus.OK;
         for (int kind = KvItemLayout.PUT; kind <= KvItemLayout.READ && status == KvStatus.OK; kind++) {
             decisions.restart();
             status = check(buffer, offset, kind);
@@ -63,7 +78,7 @@ final class KvTransactions {
         if (has(KvItemLayout.PUT, buffer, offset) || has(KvItemLayout.DELETE, buffer, offset)) {
             reads.answer(response, KvStatus.MALFORMED);
         } else {
-            apply(buffer, offset, BPlusTree.NO_VERSION, response);
+            apply(buffer, offset, BPlusTree.NO_VERSION, KvRequestLayout.COMMAND_VERSION, response);
         }
     }
 
@@ -87,7 +102,7 @@ final class KvTransactions {
         boolean isThen = true;
         for (int i = KvItemLayout.conditions(buffer, block); i > 0; i--) {
             final int end = item.wrap(buffer, at).end();
-            isThen = isThen && reads.isFulfilled(item);
+            isThen = isThen && conditions.isFulfilled(item);
             at = end;
         }
         decisions.add(isThen);
@@ -123,9 +138,13 @@ final class KvTransactions {
         if (operation.kind() == KvItemLayout.READ) {
             // If the store keeps no history, reject every read that specifies a revision, even the newest one. That
             // revision can no longer be read after the transaction has changed something.
-            return operation.number() > 0 && !store.limits().keepSomething()
+            final KvStatus status = operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);
+            if (status == KvStatus.OK) {
+                deferrals.decide(operation);
+            }
+            return status;
         }
         if (operation.kind() == KvItemLayout.DELETE) {
             deletedCount += operation.isOneKey() ? 0 : reads.count(operation);
@@ -152,7 +171,7 @@ final class KvTransactions {
             switch (item.kind()) {
                 case KvItemLayout.PUT -> put(item);
                 case KvItemLayout.DELETE -> delete(item);
-                case KvItemLayout.READ -> reads.run(item, results);
+                case KvItemLayout.READ -> read(item);
                 default -> {
                     final int result = results.beginResult(KvItemLayout.TRANSACTION);
                     final boolean isNestedThen = decisions.peek();
@@ -163,6 +182,16 @@ final class KvTransactions {
             at = end;
         }
         return count;
+    }
+
+    private void read(final KvItem read) {
+        if (deferrals.next()) {
+            results.beginResult(KvItemLayout.READ);
+            results.endDeferred(store.revision());
+        } else {
+            reads.show(read, 0);
+            reads.run(read, commandVersion, results);
+        }
     }
 
     private void put(final KvItem put) {

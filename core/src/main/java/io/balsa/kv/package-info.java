@@ -8,7 +8,7 @@
  *     KvRevisions    reads revisions and changes, and sets the limits of the history
  *     KvTransactions conditions and operations
  *     KvLeases       leases and their timers
- *     KvReads        reads of ranges, also at earlier revisions
+ *     KvReads        reads of ranges, also at earlier revisions; a long read is deferred, and continues in slices
  *     KvChangeFeed   changes since a revision
  *     KvAccess       users, their tokens, and what their roles permit (KvRights)
  *     KvAlarms       alarms that clients have raised
@@ -18,7 +18,7 @@
  *   KvClient         typed calls over BalsaClient
  *     KvTxn          a transaction, of KvCompare, KvPut, KvDelete and KvRead
  *     KvTxnResult    its results: KvRecords of KvRecord
- *     KvPagedRead    a read that needs several responses
+ *     KvPagedRead    a read that needs several responses; KvSlices has its position if it is deferred
  *     KvPagedTxn     the records of a transaction that did not fit into its response
  *     KvItemLayout, KvResultLayout   byte layouts of transactions and results
  *     KvWatchHub     passes changes to many KvWatcher instances

@@ -26,6 +26,7 @@ public final class BPlusTree implements AutoCloseable {
     private final PageArena valuePages;
     private final ValueChain values;
     private final SlottedPage cells = new SlottedPage();
+    private final TreeSummaries summaries;
     private final TreeBalance balance;
     private final TreePath path;
     private final EntryHead plainHead = new EntryHead();
@@ -46,7 +47,8 @@ public final class BPlusTree implements AutoCloseable {
         pages = memory.pages();
         valuePages = memory.valuePages();
         values = memory.values();
-        balance = new TreeBalance(pages, cells);
+        summaries = new TreeSummaries(pages.table(), memory.summaries());
+        balance = new TreeBalance(pages, cells, summaries);
         path = new TreePath(pages.table());
     }
 
@@ -70,11 +72,6 @@ public final class BPlusTree implements AutoCloseable {
     /** Returns the total length of the pages in use, in bytes. */
     public long usedBytes() {
         return memory.usedBytes();
-    }
-
-    /** Returns the allocated memory that neither the contents nor an open snapshot use, in bytes. */
-    public long freeBytes() {
-        return memory.freeBytes();
     }
 
     /**
@@ -199,12 +196,14 @@ public final class BPlusTree implements AutoCloseable {
             // change.
             final UnsafeBuffer leaf = writableLeaf();
             final int payload = payload();
+            summaries.onReplacing(path, payload, head);
             LeafEntry.put(leaf, payload, head, valueLength, chain);
             leaf.putBytes(payload + LeafEntry.HEADER_LENGTH, value, valueOffset, inlineLength);
+            summaries.onChangeEnd(balance.root());
             found = false;
             return;
         }
-        final int payload = claim(key, keyOffset, keyLength, inlineLength);
+        final int payload = claim(key, keyOffset, keyLength, inlineLength, head);
         LeafEntry.put(path.leaf(), payload, head, valueLength, chain);
         if (inline) {
             path.leaf().putBytes(payload + LeafEntry.HEADER_LENGTH, value, valueOffset, valueLength);
@@ -253,7 +252,7 @@ public final class BPlusTree implements AutoCloseable {
         final int oldLength = valueLength();
         final int newLength = Math.addExact(oldLength, length);
         if (LeafEntry.isInline(keyLength, newLength)) {
-            final int payload = claim(key, keyOffset, keyLength, newLength);
+            final int payload = claim(key, keyOffset, keyLength, newLength, head);
             LeafEntry.put(path.leaf(), payload, head, newLength, NO_PAGE);
             path.leaf().putBytes(payload + LeafEntry.HEADER_LENGTH + oldLength, suffix, offset, length);
         } else {
@@ -263,7 +262,7 @@ public final class BPlusTree implements AutoCloseable {
                 values.append(chain, 0, path.leaf(), payload() + LeafEntry.HEADER_LENGTH, oldLength);
             }
             values.append(chain, oldLength, suffix, offset, length);
-            final int payload = claim(key, keyOffset, keyLength, 0);
+            final int payload = claim(key, keyOffset, keyLength, 0, head);
             LeafEntry.put(path.leaf(), payload, head, newLength, chain);
         }
         endChange();
@@ -284,6 +283,7 @@ public final class BPlusTree implements AutoCloseable {
      */
     void take() {
         versionSum -= version();
+        summaries.onRemoving(path, payload());
         SlottedPage.remove(writableLeaf(), path.slot());
         size--;
         endChange();
@@ -343,6 +343,10 @@ public final class BPlusTree implements AutoCloseable {
         return valuePages;
     }
 
+    TreeSummaries summaries() {
+        return summaries;
+    }
+
     TreeBalance balance() {
         return balance;
     }
@@ -350,13 +354,15 @@ public final class BPlusTree implements AutoCloseable {
     /**
      * Makes the leaf writable, with room for a value of the given length in the current entry. Returns the offset of the entry's payload.
      */
-    private int claim(final DirectBuffer key, final int offset, final int length, final int inlineLength) {
+    private int claim(
+            final DirectBuffer key, final int offset, final int length, final int inlineLength, final EntryHead head) {
         final int payloadLength = LeafEntry.HEADER_LENGTH + inlineLength;
         if (found) {
             while (!SlottedPage.fitsResized(path.leaf(), path.slot(), payloadLength)) {
                 balance.split(path);
                 seek(key, offset, length);
             }
+            summaries.onReplacing(path, payload(), head);
             return cells.resize(writableLeaf(), path.slot(), payloadLength);
         }
         while (!SlottedPage.fits(path.leaf(), length + payloadLength)) {
@@ -364,12 +370,14 @@ public final class BPlusTree implements AutoCloseable {
             seek(key, offset, length);
         }
         size++;
+        summaries.onAdded(path, head);
         return cells.insert(writableLeaf(), path.slot(), key, offset, length, payloadLength);
     }
 
     /** Ends a change: merges pages that are now less than half full. */
     private void endChange() {
         balance.merge(path);
+        summaries.onChangeEnd(balance.root());
         found = false;
     }
 

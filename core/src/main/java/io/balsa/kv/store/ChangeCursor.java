@@ -85,8 +85,8 @@ public final class ChangeCursor {
 
     /** Returns the record after the change. The change must not be a delete. The view is valid until the cursor moves. */
     public RecordView after() {
-        records.showBefore(place + 1);
-        records.seek(page, keyOffset(), keyLength(), false);
+        records.showBefore(place + 1, revision() - 1);
+        records.find(page, keyOffset(), keyLength());
         return records.record();
     }
 
@@ -95,6 +95,7 @@ public final class ChangeCursor {
         if (newPlace == ChangeLog.END) {
             return false;
         }
+        store.visits().add(1);
         page = changes.pageOf(newPlace);
         offset = ChangeLog.offsetOf(newPlace);
         return true;

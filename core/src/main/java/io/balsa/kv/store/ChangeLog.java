@@ -1,8 +1,10 @@
 package io.balsa.kv.store;
 
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of a store: a queue of all changes, oldest first, in pages.
@@ -49,9 +51,12 @@ final class ChangeLog {
 
     private long firstKept = 1;
     private long end = 1;
-    private long keptBytes;
-    /** Length of the changes that are forgotten, but whose memory is not released yet. */
-    private long forgottenBytes;
+    private long bytesSoFar;
+    private long memorySoFar;
+    /** Whether a new change is forgotten at once. */
+    private boolean isForgetting;
+    /** The last snapshot. Until it is released, it reads the summaries of its pages, so they must not be reused. */
+    private @Nullable FrozenPages frozen;
 
     ChangeLog(final PageArena arena) {
         this.arena = arena;
@@ -85,7 +90,9 @@ final class ChangeLog {
             final int entryLength,
             final int ownedBytes) {
         final int length = ChangeLayout.length(keyLength, entryLength);
-        if (end == firstKept || length > PageLayout.PAGE_LENGTH - last().end || last().bytes > MOST_BYTES) {
+        if (end == (isForgetting ? oldest : firstKept)
+                || length > PageLayout.PAGE_LENGTH - last().end
+                || bytesFrom(end - 1) > MOST_BYTES) {
             openPage();
         }
         final ChangePage last = last();
@@ -98,21 +105,30 @@ final class ChangeLog {
         last.end = offset + length;
         last.lastRevision = revision;
         last.lastTimeMs = timeMs;
-        last.bytes += length + ownedBytes;
-        keptBytes += length + ownedBytes;
+        bytesSoFar += length + ownedBytes;
+        memorySoFar += (ownedBytes + ValueChain.DATA_LENGTH - 1L) / ValueChain.DATA_LENGTH * ValueChain.PAGE_LENGTH;
+        if (isForgetting) {
+            firstKept = end;
+        }
         last.needsVisit |= ownedBytes > 0 || (flags & ChangeLayout.DELETES) != 0;
         return place;
     }
 
     /** Starts a new page, even if the last one has room. */
     void openPage() {
-        if (keptPages() > 0) {
+        if (end > oldest) {
             addJumps(last());
         }
         if (end - oldest == pages.length) {
             grow();
         }
-        page(end).open(arena.allocate());
+        if (frozen != null && !frozen.isReleased()) {
+            pages[(int) end & (pages.length - 1)] = new ChangePage();
+        } else {
+            frozen = null;
+        }
+        page(end).open(arena.allocate(), bytesSoFar, memorySoFar);
+        memorySoFar += PageLayout.PAGE_LENGTH;
         end++;
     }
 
@@ -147,19 +163,41 @@ final class ChangeLog {
 
     /** Returns the length of the changes that are kept, with their large values, in bytes. */
     long keptBytes() {
-        return keptBytes;
+        return bytesFrom(firstKept);
     }
 
-    /** Returns the oldest page that is kept. There must be one. */
-    ChangePage firstKept() {
-        return page(firstKept);
+    /** Returns the length of all changes that were ever added, with their large values, in bytes. */
+    long bytesSoFar() {
+        return bytesSoFar;
     }
 
-    /** Discards the oldest page of the history. Its memory is freed later. */
-    void forgetPage() {
-        keptBytes -= firstKept().bytes;
-        forgottenBytes += firstKept().bytes;
-        firstKept++;
+    /** Returns the memory of the pages that are forgotten but not released, with their large values, in bytes. */
+    long forgottenMemory() {
+        return hasForgotten()
+                ? (firstKept == end ? memorySoFar : page(firstKept).memoryBefore) - forgotten().memoryBefore
+                : 0;
+    }
+
+    /** Returns an upper bound for the number of changes from a place on. */
+    long mostChangesFrom(final long place) {
+        return place == END
+                ? 0
+                : (end - (place >>> OFFSET_BITS)) * (PageLayout.PAGE_LENGTH / ChangeLayout.length(1, 0));
+    }
+
+    /** Returns a page that is kept. The oldest one has the index 0. */
+    ChangePage kept(final int index) {
+        return page(firstKept + index);
+    }
+
+    /** Discards the oldest pages of the history. Their memory is freed later. */
+    void forget(final int pageCount) {
+        firstKept += pageCount;
+    }
+
+    /** Sets whether new changes are forgotten at once. Such changes exist only on this replica. No page may be kept meanwhile. */
+    void forgetNew(final boolean isOn) {
+        isForgetting = isOn;
     }
 
     /** Returns the oldest page that was discarded from the history, but still uses memory. There must be one, see {@link #hasForgotten}. */
@@ -169,7 +207,7 @@ final class ChangeLog {
 
     /** Returns the total length in bytes of all changes that follow the oldest forgotten page, including their large values. */
     long bytesAfterForgotten() {
-        return keptBytes + forgottenBytes - forgotten().bytes;
+        return bytesFrom(oldest + 1);
     }
 
     boolean hasForgotten() {
@@ -183,7 +221,6 @@ final class ChangeLog {
 
     /** Frees the memory of the oldest page. The page must already be discarded from the history. */
     void release() {
-        forgottenBytes -= forgotten().bytes;
         arena.free(page(oldest).id);
         oldest++;
     }
@@ -233,7 +270,7 @@ final class ChangeLog {
      * @param last place of the key's last change, at or after the bound
      * @param bound a place in a page whose memory is not released yet
      */
-    long firstSince(final long bound, final long last) {
+    long firstSince(final long bound, final long last, final Visits visits) {
         long place = last;
         while (true) {
             final long jump = jump(place);
@@ -245,6 +282,7 @@ final class ChangeLog {
             } else {
                 return place;
             }
+            visits.add(1);
         }
     }
 
@@ -277,17 +315,17 @@ final class ChangeLog {
         }
     }
 
-    /** Copies the list of pages that are kept. */
-    List<ChangePage> copyOfPages() {
-        final ChangePage[] copies = newPages(keptPages());
-        for (int i = 0; i < copies.length; i++) {
-            final ChangePage page = page(firstKept + i);
-            copies[i].open(page.id);
-            copies[i].count = page.count;
-            copies[i].end = page.end;
-            copies[i].lastTimeMs = page.lastTimeMs;
+    /** Returns the pages that are kept, for a snapshot. Copies one reference per page. Only the last page can still change. */
+    List<ChangePage> freeze(final FrozenPages snapshot) {
+        frozen = snapshot;
+        final int first = (int) firstKept & (pages.length - 1);
+        final ChangePage[] kept = Arrays.copyOfRange(pages, first, first + keptPages());
+        final int wrapped = Math.max(0, first + kept.length - pages.length);
+        System.arraycopy(pages, 0, kept, kept.length - wrapped, wrapped);
+        if (kept.length > 0) {
+            kept[kept.length - 1] = last().copy();
         }
-        return List.of(copies);
+        return Arrays.asList(kept);
     }
 
     private long jump(final long place) {
@@ -303,6 +341,11 @@ final class ChangeLog {
         return place >= oldest << OFFSET_BITS;
     }
 
+    /** Returns the length of the changes in a page and in all later pages. */
+    private long bytesFrom(final long number) {
+        return number == end ? 0 : bytesSoFar - page(number).bytesBefore;
+    }
+
     private ChangePage last() {
         return page(end - 1);
     }
@@ -312,8 +355,9 @@ final class ChangeLog {
     }
 
     private void grow() {
-        final ChangePage[] grown = newPages(2 * pages.length);
+        final ChangePage[] grown = new ChangePage[2 * pages.length];
         for (long number = oldest; number < end; number++) {
+            grown[(int) (number + pages.length) & (grown.length - 1)] = new ChangePage();
             grown[(int) number & (grown.length - 1)] = page(number);
         }
         pages = grown;

@@ -12,18 +12,31 @@ final class ChangePage {
     long lastRevision;
     /** Time of the last change in milliseconds since 1970, UTC. */
     long lastTimeMs;
-    /** Length of the changes in bytes, including the large values that these changes own. */
-    long bytes;
+    /** Length of the changes of all earlier pages in bytes, including the large values that these changes own. */
+    long bytesBefore;
+    /** Memory that all earlier pages and their large values have taken, in bytes. */
+    long memoryBefore;
     /** Whether the page has changes that need cleanup before the page is freed: deletes, or changes that own a large value. */
     boolean needsVisit;
 
-    void open(final int pageId) {
+    void open(final int pageId, final long bytesSoFar, final long memorySoFar) {
         id = pageId;
         count = 0;
         end = 0;
         lastRevision = 0;
         lastTimeMs = 0;
-        bytes = 0;
+        bytesBefore = bytesSoFar;
+        memoryBefore = memorySoFar;
         needsVisit = false;
+    }
+
+    /** Copies the fields that a snapshot needs. */
+    ChangePage copy() {
+        final ChangePage copy = new ChangePage();
+        copy.id = id;
+        copy.count = count;
+        copy.end = end;
+        copy.lastTimeMs = lastTimeMs;
+        return copy;
     }
 }

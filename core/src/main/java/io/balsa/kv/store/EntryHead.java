@@ -28,6 +28,15 @@ final class EntryHead {
         return this;
     }
 
+    /** Sets the fields for an entry in the tree of deleted keys. */
+    EntryHead deleted(final long revision, final long place) {
+        plain(RevisionStore.FIRST_REVISION);
+        createRevision = revision;
+        modRevision = revision;
+        change = place;
+        return this;
+    }
+
     /** Sets the fields for an entry that has only a version, and no revisions or lease. */
     EntryHead plain(final long newVersion) {
         version = newVersion;

@@ -3,8 +3,10 @@ package io.balsa.kv.store;
 import static io.balsa.kv.store.PageArena.NO_PAGE;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.statemachine.StateMemory;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which changes of a store are kept.
@@ -13,11 +15,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * transaction releases a few pages. Until their memory is released, a watch that has already started can still read these changes. Each
  * replica releases its memory at its own pace.
  *
+ * <p>A read in slices needs the changes that are made while it runs. So each slice renews a <em>hold</em>, which delays the release. During
+ * a hold, even a store without history records its changes. It forgets them at once, so the replicated state is not affected.
+ *
  * <p>Threading: the store's thread.
  */
 final class KeptHistory {
     /** A transaction that adds n pages to the history releases up to {@code n + PAGES_PER_STEP} pages that are no longer needed. */
     private static final int PAGES_PER_STEP = 4;
+    /** A hold ends if it is not renewed within this many bytes of changes. */
+    private static final long HOLD_BYTES = 16 << 20;
+    /** Held changes take at most one in this many bytes of the store's memory limit. */
+    private static final int HOLD_SHARE = 8;
 
     private final StorePages memory;
     private final ChangeLog changes;
@@ -27,6 +36,9 @@ final class KeptHistory {
     private long firstRecorded = RevisionStore.FIRST_REVISION;
     private long firstUnreleased = RevisionStore.FIRST_REVISION;
     private LongSupplier delayBytes = () -> 0;
+    private final long memoryLimitBytes = StateMemory.limitBytes();
+    /** The value of {@link ChangeLog#bytesSoFar} at which the hold ends, 0 if there is no hold. */
+    private long holdEnd;
 
     /** @param deleted maps each deleted key to the position of its last change in the history */
     KeptHistory(final StorePages memory, final ChangeLog changes, final BPlusTree deleted) {
@@ -65,6 +77,15 @@ final class KeptHistory {
         delayBytes = bytes;
     }
 
+    void hold() {
+        holdEnd = changes.bytesSoFar() + HOLD_BYTES;
+    }
+
+    /** Returns whether new changes must be recorded. */
+    boolean needsChanges() {
+        return limits.keepSomething() || holdEnd > 0;
+    }
+
     void restore(final long newCompactedRevision, final long newFirstRecorded, final HistoryLimits newLimits) {
         compactedRevision = newCompactedRevision;
         firstRecorded = newFirstRecorded;
@@ -76,9 +97,7 @@ final class KeptHistory {
     void compact(final long toRevision) {
         compactedRevision = toRevision;
         firstRecorded = Math.max(firstRecorded, toRevision);
-        while (changes.keptPages() > 0 && changes.firstKept().lastRevision < toRevision) {
-            changes.forgetPage();
-        }
+        changes.forget(countTooOld(null, toRevision, 0));
     }
 
     void limit(final HistoryLimits newLimits, final long revision, final long nowMs) {
@@ -96,26 +115,42 @@ final class KeptHistory {
         if (!limits.keepSomething()) {
             compactedRevision = Math.max(compactedRevision, revision);
             firstRecorded = revision + 1;
-            firstUnreleased = firstRecorded;
-            while (changes.keptPages() > 0) {
-                changes.forgetPage();
+            firstUnreleased = holdEnd > 0 ? firstUnreleased : firstRecorded;
+            changes.forget(changes.keptPages());
+        }
+        final int count = countTooOld(limits, revision, nowMs);
+        if (count > 0) {
+            compactedRevision = Math.max(compactedRevision, changes.kept(count - 1).lastRevision + 1);
+            firstRecorded = Math.max(firstRecorded, compactedRevision);
+            changes.forget(count);
+        }
+    }
+
+    /**
+     * Returns the number of pages to forget. The binary search starts at the oldest page, because the result is usually 0.
+     *
+     * @param kept limits for the pages that end before the revision; null to keep none of these pages
+     */
+    private int countTooOld(final @Nullable HistoryLimits kept, final long revision, final long nowMs) {
+        int low = 0;
+        int high = changes.keptPages();
+        while (low < high) {
+            final int probe = Math.min(2 * low, (low + high) >>> 1);
+            final ChangePage page = changes.kept(probe);
+            if (page.lastRevision < revision
+                    && (kept == null
+                            || changes.bytesSoFar() - page.bytesBefore > kept.bytes()
+                            || revision - page.lastRevision > kept.revisions()
+                            || nowMs - page.lastTimeMs > kept.ageMs())) {
+                low = probe + 1;
+            } else {
+                high = probe;
             }
         }
-        while (changes.keptPages() > 0 && isTooOld(changes.firstKept(), revision, nowMs)) {
-            compactedRevision = Math.max(compactedRevision, changes.firstKept().lastRevision + 1);
-            firstRecorded = Math.max(firstRecorded, compactedRevision);
-            changes.forgetPage();
-        }
+        return low;
     }
 
-    private boolean isTooOld(final ChangePage page, final long revision, final long nowMs) {
-        return page.lastRevision < revision
-                && (changes.keptBytes() > limits.bytes()
-                        || revision - page.lastRevision > limits.revisions()
-                        || nowMs - page.lastTimeMs > limits.ageMs());
-    }
-
-    /** Releases the memory of a few pages that are no longer part of the history. Ignores the delay from {@code delayRelease}. */
+    /** Releases the memory of a few pages that are no longer part of the history. Ignores the delay from {@code delayRelease}, and a hold. */
     void releaseRecent() {
         release(0, 0);
     }
@@ -125,8 +160,12 @@ final class KeptHistory {
      * pages.
      */
     void release(final long addedPages) {
+        if (holdEnd > 0 && (changes.bytesSoFar() >= holdEnd || memory.usedBytes() >= memoryLimitBytes)) {
+            holdEnd = 0;
+        }
         if (changes.hasForgotten()) {
-            release(addedPages, limits.keepSomething() ? delayBytes.getAsLong() : 0);
+            final long heldBytes = holdEnd > 0 ? changes.keptBytes() + memoryLimitBytes / HOLD_SHARE : 0;
+            release(addedPages, Math.max(heldBytes, limits.keepSomething() ? delayBytes.getAsLong() : 0));
         }
     }
 

@@ -37,6 +37,7 @@ public final class RevisionStore implements AutoCloseable {
     private final BPlusTree system = new BPlusTree(memory);
     private final ChangeLog changes = new ChangeLog(memory.pages());
     private final KeptHistory history = new KeptHistory(memory, changes, deleted);
+    private final Visits visits = new Visits();
     private final EntryHead head = new EntryHead();
     private final UnsafeBuffer removedKey = new UnsafeBuffer(new byte[BPlusTree.MAX_KEY_LENGTH]);
 
@@ -103,20 +104,50 @@ public final class RevisionStore implements AutoCloseable {
 
     /** Returns a cursor over the current records. */
     public RecordCursor newCursor() {
-        return new RecordCursor(current, deleted, changes, memory.valuePages().table());
+        return new RecordCursor(current, deleted, changes, visits);
+    }
+
+    /** Returns the counter for the work of all cursors. */
+    public Visits visits() {
+        return visits;
+    }
+
+    /** Estimates the visits that later changes add to a read at a revision. The result is the same on all replicas. */
+    public long visitsSince(final long atRevision) {
+        return changes.mostChangesFrom(changes.find(atRevision + 1)) * RecordCursor.HISTORY_VISITS;
+    }
+
+    /** Returns the exact summary of the current records in a range. It is valid until the next read or change. */
+    public Summary summarize(final Selection range) {
+        current.summaries().tighten(current.balance().root());
+        return current.summaries().of(current.balance().root(), range, visits);
     }
 
     /**
-     * Makes a cursor show the records as they were at a revision. Call {@code seek} on the cursor afterwards.
+     * Keeps further changes in memory for a while, so that a read can continue at its revision, see {@link #firstUnreleased}. An open
+     * transaction must not have changed anything yet.
+     */
+    public void holdChanges() {
+        history.hold();
+        isRecorded = isOpen;
+    }
+
+    /** Returns the part of {@link #usedBytes} that belongs to forgotten changes. The store releases it when it needs the memory. */
+    public long forgottenBytes() {
+        return changes.forgottenMemory();
+    }
+
+    /**
+     * Makes a cursor show the records as they were at a revision.
      *
      * @param atRevision the revision, from {@link #compactedRevision} to {@link #revision}
      */
     public void show(final RecordCursor cursor, final long atRevision) {
-        cursor.showBefore(atRevision >= revision() ? ChangeLog.END : changes.find(atRevision + 1));
+        cursor.showBefore(atRevision >= revision() ? ChangeLog.END : changes.find(atRevision + 1), atRevision);
     }
 
     /**
-     * Makes a cursor show the records as they were between two changes of a transaction. Call {@code seek} on the cursor afterwards.
+     * Makes a cursor show the records as they were between two changes of a transaction.
      *
      * @param atRevision revision of the transaction, from {@link #firstRecorded} to {@link #revision}
      * @param changeCount the cursor shows the state after this many changes of the transaction
@@ -126,14 +157,15 @@ public final class RevisionStore implements AutoCloseable {
         for (long i = 0; i < changeCount && place != ChangeLog.END && changes.revision(place) == atRevision; i++) {
             place = changes.next(place);
         }
-        cursor.showBefore(place);
+        cursor.showBefore(place, atRevision - 1);
     }
 
     /** Starts a transaction. {@code nowMs} is the time of the transaction, in milliseconds since 1970, UTC. */
     public void begin(final long nowMs) {
         timeMs = nowMs;
         isOpen = true;
-        isRecorded = history.limits().keepSomething();
+        isRecorded = history.needsChanges();
+        changes.forgetNew(!history.limits().keepSomething());
         pagesBefore = changes.pagesSoFar();
     }
 
@@ -230,10 +262,9 @@ public final class RevisionStore implements AutoCloseable {
             current.remove();
             return;
         }
-        head.plain(current.version());
-        head.change = record(current.page(), current.payload(), key, keyOffset, keyLength, ChangeLayout.DELETES);
+        final long place = record(current.page(), current.payload(), key, keyOffset, keyLength, ChangeLayout.DELETES);
         deleted.seek(key, keyOffset, keyLength);
-        deleted.set(key, keyOffset, keyLength, EMPTY, 0, 0, head);
+        deleted.set(key, keyOffset, keyLength, EMPTY, 0, 0, head.deleted(revision + 1, place));
         current.take();
     }
 
@@ -347,7 +378,7 @@ public final class RevisionStore implements AutoCloseable {
                 current.freeze(frozen),
                 leases.freeze(frozen),
                 system.freeze(frozen),
-                changes.copyOfPages(),
+                changes.freeze(frozen.pages()),
                 frozen);
     }
 
@@ -403,12 +434,10 @@ public final class RevisionStore implements AutoCloseable {
         }
         final long place = changes.append(
                 changeRevision, changeTimeMs, flags, previous, cell, 0, keyLength, entryLength, ownedBytes);
-        if (isKnown) {
+        if (tree == current) {
             tree.change(place);
         } else {
-            head.plain(FIRST_REVISION);
-            head.change = place;
-            deleted.set(cell, 0, keyLength, EMPTY, 0, 0, head);
+            deleted.set(cell, 0, keyLength, EMPTY, 0, 0, head.deleted(changeRevision, place));
         }
     }
 

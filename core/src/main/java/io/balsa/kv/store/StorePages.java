@@ -19,6 +19,7 @@ public final class StorePages implements AutoCloseable {
     private final PageArena pages = new PageArena(pool, PageLayout.PAGE_LENGTH);
     private final PageArena valuePages = new PageArena(pool, ValueChain.PAGE_LENGTH);
     private final ValueChain values = new ValueChain(valuePages);
+    private final PageSummaries summaries = new PageSummaries();
 
     StorePages() {}
 
@@ -32,6 +33,10 @@ public final class StorePages implements AutoCloseable {
 
     ValueChain values() {
         return values;
+    }
+
+    PageSummaries summaries() {
+        return summaries;
     }
 
     long reservedBytes() {

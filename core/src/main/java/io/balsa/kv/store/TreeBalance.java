@@ -24,12 +24,15 @@ final class TreeBalance {
 
     private final PageArena arena;
     private final SlottedPage cells;
+    private final TreeSummaries summaries;
     private final TreeRoot root;
 
-    TreeBalance(final PageArena arena, final SlottedPage cells) {
+    TreeBalance(final PageArena arena, final SlottedPage cells, final TreeSummaries summaries) {
         this.arena = arena;
         this.cells = cells;
+        this.summaries = summaries;
         root = new TreeRoot(newPage(0), 1);
+        summaries.compute(root.pageId());
     }
 
     TreeRoot root() {
@@ -49,6 +52,7 @@ final class TreeBalance {
             final int grown = newPage(root.height());
             PageLayout.leftmost(arena.page(grown), root.pageId());
             root.grow(grown);
+            summaries.compute(grown);
         }
     }
 
@@ -77,6 +81,8 @@ final class TreeBalance {
             cells.append(right, left, boundary + 1);
         }
         cells.truncate(left, boundary);
+        summaries.compute(path.pageId(step));
+        summaries.compute(rightId);
         return true;
     }
 
@@ -158,6 +164,7 @@ final class TreeBalance {
             PageLayout.putChild(left, payload, PageLayout.leftmost(right));
         }
         cells.append(left, right, 0);
+        summaries.compute(child(parent, separator));
         SlottedPage.remove(parent, separator);
         arena.free(rightId);
     }

@@ -90,32 +90,6 @@ public final class TreeCursor {
         LeafEntry.copyValue(path.leaf(), payload(), valuePages, from, target, targetOffset, length);
     }
 
-    /**
-     * Counts the entries from the current entry up to but excluding a bound. Needs only one search per page. After this call, the position
-     * of the cursor is undefined.
-     *
-     * @param length length of the bound in bytes; 0 means no bound
-     */
-    long countTo(final DirectBuffer bound, final int offset, final int length) {
-        long count = 0;
-        do {
-            final UnsafeBuffer leaf = path.leaf();
-            final int last = PageLayout.count(leaf);
-            final int found = length == 0 ? ~last : SlottedPage.search(leaf, bound, offset, length);
-            final int end = found >= 0 ? found : ~found;
-            count += Math.max(0, end - path.slot());
-            if (end < last) {
-                return count;
-            }
-        } while (path.nextLeaf());
-        return count;
-    }
-
-    /** Compares the current key with another one. */
-    int compareKey(final DirectBuffer key, final int offset, final int length) {
-        return KeyOrder.compare(keyBuffer(), keyOffset(), keyLength(), key, offset, length);
-    }
-
     UnsafeBuffer page() {
         return path.leaf();
     }

@@ -49,23 +49,48 @@ final class TreePath {
         return slot >= 0;
     }
 
+    /** Moves to the first slot after a cut. That position may be after the last slot of its leaf. */
+    void seek(final TreeRoot root, final KeyCut cut) {
+        height = root.height();
+        for (int step = 0; step < height; step++) {
+            pages[step] = step == 0 ? root.pageId() : PageLayout.child(page(step - 1), positions[step - 1]);
+            positions[step] = cut.positionIn(page(step));
+        }
+    }
+
     /** Moves to the first slot of the next leaf that is not empty. Returns false if there is none. */
     boolean nextLeaf() {
-        do {
-            int step = height - 2;
-            while (step >= 0 && positions[step] == PageLayout.count(page(step))) {
+        return moveTo(height - 1, PageLayout.count(leaf()), 1);
+    }
+
+    /**
+     * Sets the position in a page of the path, and moves on to the nearest entry. Returns false if there is none.
+     *
+     * @param position a slot or a child; it may be outside the page
+     * @param direction 1 for higher keys, -1 for lower keys
+     */
+    boolean moveTo(final int fromStep, final int position, final int direction) {
+        int step = fromStep;
+        positions[step] = position;
+        while (true) {
+            if (positions[step] < 0 || positions[step] > lastPosition(step)) {
+                if (step == 0) {
+                    return false;
+                }
                 step--;
-            }
-            if (step < 0) {
-                return false;
-            }
-            positions[step]++;
-            for (; step < height - 1; step++) {
+                positions[step] += direction;
+            } else if (step == height - 1) {
+                return true;
+            } else {
                 pages[step + 1] = PageLayout.child(page(step), positions[step]);
-                positions[step + 1] = 0;
+                step++;
+                positions[step] = direction > 0 ? 0 : lastPosition(step);
             }
-        } while (PageLayout.count(leaf()) == 0);
-        return true;
+        }
+    }
+
+    private int lastPosition(final int step) {
+        return PageLayout.count(page(step)) - (step == height - 1 ? 1 : 0);
     }
 
     /** Returns whether the position is after the last key of the tree. */

@@ -11,13 +11,15 @@
  *
  * <pre>
  *   RevisionStore     the current records, and the history of changes
- *     RecordCursor    iterates over the records at any revision that is kept
+ *     RecordCursor    iterates over the records at any revision that is kept, with a TreeWalk per tree; Visits limits its work
+ *     RevisionSearch  finds the newest or oldest records of a Selection
  *     ChangeLog       the history: a queue of changes, each with the previous record of its key
  *     KeptHistory     discards ("forgets") old changes, and releases their memory in small steps
  *     StoreSnapshot, StoreLoader   write and read a snapshot of the whole store
  *   BPlusTree         a map without history: seek, put, append, remove
  *     TreePath        the path from the root to an entry
  *     TreeBalance     splits and merges of pages
+ *     TreeSummaries   the number of entries below each page, and the extremes of their revisions
  *     SlottedPage     search, insert, remove within one page
  *     ValueChain      values too large for a leaf
  *     PageArena       allocates pages, identified by number
