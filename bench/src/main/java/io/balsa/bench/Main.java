@@ -32,6 +32,7 @@ import picocli.CommandLine.Command;
             PeersCommand.class,
             ReportCommand.class,
             SnapshotCommand.class,
+            StoreCommand.class,
             TlsCommand.class,
             TuneCommand.class
         },

@@ -17,6 +17,7 @@
  *     peers/                      compares Balsa with other replicated systems
  *     election/                   reproduces the Raft paper's election times
  *     tls/                        compares plain and encrypted connections
+ *     store/                      cost of each request to a small and a large store
  *     log/                        compares the log with minimal loops
  *       stages/                   time of a command in each stage on the leader
  *       stats/, result/           histograms and result files
