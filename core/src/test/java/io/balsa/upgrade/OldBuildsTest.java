@@ -1,0 +1,68 @@
+package io.balsa.upgrade;
+
+import io.balsa.kv.KvRequestLayout;
+import io.balsa.upgrade.MixedCluster.Build;
+import io.balsa.upgrade.MixedCluster.Node;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Follows {@code docs/upgrades.md} with the real jars of earlier releases. A client of the old release works all the time, and none of its
+ * requests may fail. {@code .ci/full upgrade} builds the jars and runs this test.
+ */
+@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+class OldBuildsTest {
+    private static final Path TODAY = Path.of("target/balsa.jar");
+
+    /**
+     * With a short log, a restarted node receives a snapshot of the other build. With a long log, it keeps its own state, so the nodes notice
+     * if two builds apply a command differently.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "2104c0d, 0, io.balsa.upgrade.PlainLoad, 0",
+        "2104c0d, 0, io.balsa.upgrade.PlainLoad, 1000000",
+        "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 0",
+        "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 1000000"
+    })
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void shouldUpgradeAndGoBackUnderLoad(
+            final String commit, final int commandVersion, final Class<?> load, final int tailEntries)
+            throws Exception {
+        final Path jar = Path.of(System.getProperty("balsa.releases"), commit + ".jar");
+        final Build old = new Build(jar, commandVersion, commandVersion == 0);
+        final Build heldBack = new Build(TODAY, commandVersion, false);
+        final Build today = new Build(TODAY, KvRequestLayout.COMMAND_VERSION, false);
+
+        try (MixedCluster cluster =
+                new MixedCluster(Path.of("target/upgrade", commit + "-" + tailEntries), tailEntries)) {
+            for (final Node node : cluster.nodes()) {
+                node.start(old);
+            }
+            cluster.awaitCaughtUp();
+            try (OldClient client = new OldClient(jar, load, cluster.addresses())) {
+                restartEachNode(cluster, heldBack, client);
+                restartEachNode(cluster, old, client);
+                restartEachNode(cluster, today, client);
+                // Each node recovers from what it wrote before and after the new commands began.
+                restartEachNode(cluster, today, client);
+            }
+        }
+    }
+
+    private static void restartEachNode(final MixedCluster cluster, final Build build, final OldClient client)
+            throws Exception {
+        for (final Node node : cluster.leaderLast()) {
+            node.stop();
+            client.awaitProgress();
+            node.start(build);
+            cluster.awaitCaughtUp();
+            client.awaitProgress();
+            cluster.assertEqualStates();
+        }
+    }
+}
