@@ -20,6 +20,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 100 # recent commits decide which long tests run
       - uses: actions/setup-java@v6
         with:
           distribution: temurin

@@ -15,9 +15,11 @@ concurrency:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the test of upgrades builds earlier releases
       - name: Does the tag name the version?
         run: |
           version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
@@ -30,7 +32,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: .ci/run
+      - run: .ci/full
 
   release:
     needs: tests

@@ -24,7 +24,7 @@ record FoundBug(String plan, long seed, int nodes, String property) {
         # Which run finds each bug that is planted in a node: scripts/simulate --mutations runs it again, searches where it finds
         # nothing any more, and writes this table. seeds: how many of that plan it took, from 1 on, when the bug was last searched;
         # the last of them finds it today. With --afresh all are searched: it may take fewer by now.
-        # The plan "explorer" is io.balsa.consensus.explorer, which needs no seed: it tries every order, in .ci/run. It finds those that
+        # The plan "explorer" is io.balsa.consensus.explorer, which needs no seed: it tries every order, in .ci/full. It finds those that
         # are out of a run's reach.
         # To look at one: scripts/simulate --mutation BUG.
         """;

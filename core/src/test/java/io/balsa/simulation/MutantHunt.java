@@ -64,7 +64,7 @@ final class MutantHunt {
         table = tableOf(core);
     }
 
-    /** Searches for one bug or for all of them; returns whether each was found. */
+    /** Searches for the bugs in a list with commas, or for all of them; returns whether each was found. */
     boolean run(final @Nullable String only) throws IOException, ReflectiveOperationException {
         return run(only, spec -> spec.run(RunTrace.NONE));
     }
@@ -79,7 +79,7 @@ final class MutantHunt {
         final SortedMap<String, FoundBug> known = FoundBug.read(table);
         boolean all = true;
         out.println(FoundBug.title());
-        for (final String bug : only == null ? names(core) : List.of(only)) {
+        for (final String bug : only == null ? names(core) : List.of(only.split(",", -1))) {
             final FoundBug before = known.get(bug);
             final FoundBug found =
                     hunt(new Mutant(directoryOf(core).resolve(bug + ".patch"), core.resolve("src/main/java")), before);

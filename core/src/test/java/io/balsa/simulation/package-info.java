@@ -111,7 +111,7 @@
  *       a follower could wait forever after the offer of a snapshot was lost.
  *   <li>Three cases are very unlikely: a leader uses its lease after it asked another node to take over; the core gets the result of a sync
  *       after the log was cut and written again, which only matters if the node crashes during the next sync; and a node that lost its disk
- *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in {@code .ci/run}
+ *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in {@code .ci/full}
  *       ({@code lease-kept-on-transfer}, {@code ack-by-index}, {@code former-leader-obeyed}).
  *   <li>Computing takes no simulated time. So a run finds a needless computation only if it also changes a result.
  *   <li>The simulated disk reads a file completely or not at all. {@code FileDiskTest} tests incomplete reads.

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs random tests with fixed seeds, so all runs are the same. If a test fails, the message says how to repeat it.
  *
- * <p>{@code mvn verify} tries a quarter of the seeds, {@code .ci/run} all.
+ * <p>{@code mvn verify} tries a quarter of the seeds, {@code .ci/full} all.
  *
  * <p>The system property {@code balsa.seed} selects a single seed. {@code balsa.seeds} sets the number of seeds and replaces the number in
  * the test.

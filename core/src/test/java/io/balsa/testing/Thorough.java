@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A long test that only {@code .ci/run} runs. {@link Thoroughness} is for tests that try fewer cases in {@code mvn verify}. */
+/** A long test that {@code mvn verify} skips. {@link Thoroughness} is for tests that try fewer cases in {@code mvn verify}. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(named = Thoroughness.PROPERTY, matches = "true")

@@ -1,7 +1,7 @@
 package io.balsa.testing;
 
 /**
- * How many random cases the long tests try. {@code mvn verify} tries few, so that it stays quick. {@code .ci/run} sets {@code
+ * How many random cases the long tests try. {@code mvn verify} tries few, so that it stays quick. {@code .ci/full} sets {@code
  * -Dbalsa.thorough=true} and tries them all.
  */
 public final class Thoroughness {
@@ -15,7 +15,7 @@ public final class Thoroughness {
      * Returns the number of cases to try.
      *
      * @param quick number for {@code mvn verify}
-     * @param all number for {@code .ci/run}
+     * @param all number for {@code .ci/full}
      */
     public static int cases(final int quick, final int all) {
         return THOROUGH ? all : quick;
