@@ -18,34 +18,44 @@ import io.balsa.etcd.AuthMessages.UserGrantRoleRequest;
 import io.balsa.etcd.AuthMessages.UserListResponse;
 import io.balsa.etcd.AuthMessages.UserRevokeRoleRequest;
 import io.balsa.etcd.KvMessages.ResponseHeader;
+import io.balsa.kv.KvCallers;
+import io.balsa.kv.KvException;
 import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Auth}: users, roles and logins. {@link RightsChanges} has the rules for changes. */
 final class AuthService {
+    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
     private static final String NAME = "etcdserverpb.Auth/";
     private static final String PATH = "/v3/auth/";
 
     private final StoreAccess access;
-    private final KvStateMachine store;
+    private final Supplier<KvStateMachine> store;
     private final Headers headers;
     private final Executor executor;
 
     /** @param executor runs the requests on other threads, because they block, and checking a password is slow */
-    AuthService(final StoreAccess access, final KvStateMachine store, final Headers headers, final Executor executor) {
+    AuthService(
+            final StoreAccess access,
+            final Supplier<KvStateMachine> store,
+            final Headers headers,
+            final Executor executor) {
         this.access = access;
         this.store = store;
         this.headers = headers;
@@ -54,7 +64,7 @@ final class AuthService {
 
     List<ApiMethod<?, ?>> methods() {
         final List<ApiMethod<?, ?>> methods = new ArrayList<>(List.of(
-                change("AuthEnable", "enable", AuthRequest.class, request -> RightsChanges::enable),
+                write("AuthEnable", "enable", AuthRequest.class, (request, users) -> enable(users)),
                 change("AuthDisable", "disable", AuthRequest.class, request -> rights -> rights.enabled(false)),
                 ApiMethod.unary(
                         NAME + "AuthStatus",
@@ -151,15 +161,39 @@ final class AuthService {
                                 rights, request.role(), Translation.range(request.key(), request.rangeEnd()))));
     }
 
-    /**
-     * Creates a method that changes the rights. The answer waits until this node has applied the change, because the node checks watches
-     * and serializable reads against its local copy of the rights.
-     */
+    /** Enables the rights with the strict policy, which etcd always has. */
+    private static void enable(final KvUsers users) {
+        users.change(rights -> {
+            final KvRights enabled = RightsChanges.enable(rights);
+            try {
+                users.setStrict(true);
+            } catch (final KvException e) {
+                if (e.status() != KvStatus.UNSUPPORTED) {
+                    throw e;
+                }
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "users are enabled without the strict policy, because not all nodes know it;"
+                                + " after the upgrade, run: scripts/cluster users strict");
+            }
+            return enabled;
+        });
+    }
+
     private <Q extends Record> ApiMethod<Q, AuthResponse> change(
             final String name,
             final String path,
             final Class<Q> requestType,
             final Function<Q, UnaryOperator<KvRights>> change) {
+        return write(name, path, requestType, (request, users) -> users.change(change.apply(request)));
+    }
+
+    /**
+     * Creates a method that changes the rights. The answer waits until this node has applied the change, because the node checks watches
+     * and serializable reads against its local copy of the rights.
+     */
+    private <Q extends Record> ApiMethod<Q, AuthResponse> write(
+            final String name, final String path, final Class<Q> requestType, final BiConsumer<Q, KvUsers> change) {
         return ApiMethod.unary(
                 NAME + name,
                 PATH + path,
@@ -167,7 +201,7 @@ final class AuthService {
                 AuthResponse.class,
                 (call, request) -> CompletableFuture.supplyAsync(
                                 () -> {
-                                    users(call.token()).change(change.apply(request));
+                                    change.accept(request, users(call.token()));
                                     return new AuthResponse(header());
                                 },
                                 executor)
@@ -213,26 +247,27 @@ final class AuthService {
     }
 
     static KvUsers users(final StoreAccess user) {
-        return new KvUsers(command -> user.command(command).join(), query -> user.query(query, ReadMode.LINEARIZABLE)
+        return users(user, ReadMode.LINEARIZABLE);
+    }
+
+    static KvUsers users(final StoreAccess user, final ReadMode mode) {
+        return new KvUsers(command -> user.command(command).join(), query -> user.query(query, mode)
                 .join());
     }
 
     /** Returns whether clients must log in as a user. Every client may ask this. */
     private AuthStatusResponse status() {
-        final KvUsers.Version version = newestRights();
-        return new AuthStatusResponse(header(), version.rights().isEnabled(), version.number() + 1);
+        final KvCallers callers = newestCallers();
+        return new AuthStatusResponse(header(), callers.isEnabled(), callers.version() + 1);
     }
 
-    /**
-     * Reads the rights from this node's own copy, which needs no login. First waits until this node has applied the newest changes.
-     */
-    private KvUsers.Version newestRights() {
+    private KvCallers newestCallers() {
         access.catchUp().join();
-        return users(access.asGateway()).read();
+        return KvCallers.of(store.get());
     }
 
     private AuthenticateResponse authenticate(final AuthenticateRequest request) {
-        if (!newestRights().rights().isEnabled()) {
+        if (!newestCallers().isEnabled()) {
             throw EtcdError.AUTH_NOT_ENABLED.exception();
         }
         if (request.name().isEmpty()) {
@@ -249,21 +284,23 @@ final class AuthService {
     private UnaryOperator<KvRights> addUser(final UserAddRequest request) {
         final boolean hasPassword =
                 request.options() == null || !request.options().noPassword();
-        final KvPassword password = hasPassword ? KvPassword.of(request.password()) : null;
-        return rights -> RightsChanges.addUser(rights, request.name(), password);
+        return rights ->
+                RightsChanges.addUser(rights, request.name(), hasPassword ? KvPassword.of(request.password()) : null);
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
         // As in etcd 3.5, changing a password to an empty one disables the login. An empty password can be set only
         // when the user is created.
-        final KvPassword password = request.password().isEmpty() ? null : KvPassword.of(request.password());
         return rights -> rights.withUser(
                 request.name(),
                 new KvRights.User(
-                        password, RightsChanges.user(rights, request.name()).roles()));
+                        request.password().isEmpty()
+                                ? null
+                                : KvLogin.password(rights, request.name(), request.password()),
+                        RightsChanges.user(rights, request.name()).roles()));
     }
 
     private ResponseHeader header() {
-        return headers.at(store.revision());
+        return headers.at(store.get().revision());
     }
 }

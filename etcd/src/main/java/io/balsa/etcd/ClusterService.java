@@ -17,11 +17,11 @@ import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -70,25 +70,25 @@ final class ClusterService {
                         PATH + "add",
                         MemberAddRequest.class,
                         MemberAddResponse.class,
-                        (call, request) -> add(call.token(), request)),
+                        (call, request) -> asRoot(call.token(), () -> add(call.token(), request))),
                 ApiMethod.unary(
                         NAME + "MemberRemove",
                         PATH + "remove",
                         MemberRemoveRequest.class,
                         MembersResponse.class,
-                        (call, request) -> remove(call.token(), request)),
+                        (call, request) -> asRoot(call.token(), () -> remove(call.token(), request))),
                 ApiMethod.unary(
                         NAME + "MemberPromote",
                         PATH + "promote",
                         MemberPromoteRequest.class,
                         MembersResponse.class,
-                        (call, request) -> promote(call.token(), request)),
+                        (call, request) -> asRoot(call.token(), () -> promote(call.token(), request))),
                 ApiMethod.unary(
                         NAME + "MemberUpdate",
                         PATH + "update",
                         MemberUpdateRequest.class,
                         MembersResponse.class,
-                        (call, request) -> update(request)));
+                        (call, request) -> asRoot(call.token(), () -> update(request))));
     }
 
     private MembersResponse members() {
@@ -179,10 +179,12 @@ final class ClusterService {
 
     /** Makes another member the leader. */
     CompletableFuture<Void> lead(final @Nullable String token, final long memberId) {
-        if (!isMember(memberId)) {
-            throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
-        }
-        return change(token, ClusterOperation.LEAD, (int) memberId);
+        return asRoot(token, () -> {
+            if (!isMember(memberId)) {
+                throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
+            }
+            return change(token, ClusterOperation.LEAD, (int) memberId);
+        });
     }
 
     private int nodeId(final long memberId) {
@@ -202,14 +204,19 @@ final class ClusterService {
                 .thenAccept(members -> {});
     }
 
-    /** Makes a change if the user has the role root. To check the role, this method reads all rights, which only a root user may do. */
+    /** Runs an action if the user has the role root, which alone may read all rights. */
+    private <T> CompletableFuture<T> asRoot(final @Nullable String token, final Supplier<CompletableFuture<T>> action) {
+        return CompletableFuture.supplyAsync(
+                        () -> AuthService.users(access.as(token)).read(), changes)
+                .thenCompose(rights -> action.get());
+    }
+
+    /** Makes a change with the client's token, which the leader checks again. */
     private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    AuthService.users(access.as(token)).read();
                     try {
-                        final byte[] credentials =
-                                token == null ? new byte[0] : HexFormat.of().parseHex(token);
+                        final byte[] credentials = token == null ? new byte[0] : Tokens.parse(token);
                         final ClientConfig config = ClientConfig.builder()
                                 .node(node)
                                 .credentials(credentials)

@@ -12,7 +12,6 @@ import io.balsa.etcd.LockMessages.ResignRequest;
 import io.balsa.etcd.LockMessages.ResignResponse;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.KvWatchHub;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -27,13 +26,14 @@ final class ElectionService {
     private static final String PATH = "/v3/election/";
 
     private final KvStateMachine store;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
     private final StoreAccess access;
     private final Headers headers;
 
-    ElectionService(final KvStateMachine store, final KvWatchHub hub, final StoreAccess access, final Headers headers) {
+    ElectionService(
+            final KvStateMachine store, final ClientWatches source, final StoreAccess access, final Headers headers) {
         this.store = store;
-        this.hub = hub;
+        this.source = source;
         this.access = access;
         this.headers = headers;
     }
@@ -60,7 +60,7 @@ final class ElectionService {
                         PATH + "observe",
                         LeaderRequest.class,
                         LeaderResponse.class,
-                        call -> new Observation(call, hub, locks(call), headers)),
+                        call -> new Observation(call, source, locks(call), headers)),
                 ApiMethod.unary(
                         NAME + "Resign",
                         PATH + "resign",
@@ -70,7 +70,7 @@ final class ElectionService {
     }
 
     private Locks locks(final ApiCall<?> call) {
-        return new Locks(access.as(call.token()), hub);
+        return new Locks(access, source, call.token());
     }
 
     private CompletableFuture<CampaignResponse> campaign(final ApiCall<?> call, final CampaignRequest request) {

@@ -1,9 +1,7 @@
 package io.balsa.etcd;
 
-import io.balsa.client.ReadMode;
 import io.balsa.kv.KvGateway;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.KvWatchHub;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -30,10 +28,6 @@ public final class EtcdGateway implements KvGateway {
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
-    /**
-     * Maximum time between two checks for changes. It can be long, because the store wakes the watch thread at each new revision.
-     */
-    private static final long MAX_WATCH_PAUSE_MS = 1000;
 
     /** Creates the gateway; it does nothing until it is started. */
     public EtcdGateway() {}
@@ -73,29 +67,29 @@ public final class EtcdGateway implements KvGateway {
         private final ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("balsa-etcd-timer", true));
         private final StoreScans scans;
-        private final KvWatchHub hub;
+        private final ClientWatches source;
+        private final List<ApiMethod<?, ?>> methods = new ArrayList<>();
         private final ApiServer server;
         private final Future<?> ticks;
 
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
             store = DirectMemoryCheck.openStore(node, stateMachine);
             final Headers headers = new Headers(node, stateMachine::revision);
-            final ClusterService cluster = new ClusterService(node, store, headers, settings, changes);
+            final ClientAccess access = new ClientAccess(store, stateMachine, System::currentTimeMillis);
+            final ClusterService cluster = new ClusterService(node, access, headers, settings, changes);
             scans = new StoreScans(new HistoryHolds(stateMachine));
-            hub = new KvWatchHub(
-                    query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
-            stateMachine.listen(revision -> hub.wake());
+            source = new ClientWatches(node, stateMachine, access);
             final LeaderAbsence absence = new LeaderAbsence(node);
-            final WatchService watches = new WatchService(absence, store, stateMachine, hub, headers, settings);
-            final List<ApiMethod<?, ?>> methods = new ArrayList<>();
-            methods.addAll(new KvService(store, headers, settings.maxTxnOperations()).methods());
+            final WatchService watches = new WatchService(absence, access, stateMachine, source, headers, settings);
+            methods.addAll(new KvService(access, headers, settings.maxTxnOperations()).methods());
             methods.addAll(watches.methods());
-            methods.addAll(new LeaseService(store, headers).methods());
-            methods.addAll(new LockService(store, stateMachine, hub, headers).methods());
-            methods.addAll(new ElectionService(stateMachine, hub, store, headers).methods());
-            methods.addAll(new AuthService(store, stateMachine, headers, changes).methods());
+            methods.addAll(new LeaseService(access, headers).methods());
+            methods.addAll(new LockService(access, stateMachine, source, headers).methods());
+            methods.addAll(new ElectionService(stateMachine, source, access, headers).methods());
+            methods.addAll(new AuthService(access, () -> stateMachine, headers, changes).methods());
             methods.addAll(cluster.methods());
-            methods.addAll(new MaintenanceService(node, store, headers, cluster, scans, changes).methods());
+            methods.addAll(
+                    new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes).methods());
             methods.replaceAll(method -> method.checking(absence::check));
             // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
             // than many idle ones.
@@ -113,10 +107,16 @@ public final class EtcdGateway implements KvGateway {
             }
             final Runnable tick = () -> {
                 absence.tick();
+                access.tick();
+                source.tick();
                 watches.tick();
             };
             ticks = timer.scheduleAtFixedRate(ApiServer.logging(tick), 1, 1, TimeUnit.SECONDS);
             changes.execute(store::keepHistory);
+        }
+
+        List<ApiMethod<?, ?>> methods() {
+            return methods;
         }
 
         int port() {
@@ -132,7 +132,7 @@ public final class EtcdGateway implements KvGateway {
 
         private void closeStore() {
             CloseHelper.quietClose(store);
-            hub.close();
+            source.close();
             scans.close();
             changes.shutdownNow();
             timer.shutdownNow();

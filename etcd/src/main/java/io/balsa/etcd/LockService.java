@@ -9,7 +9,6 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
-import io.balsa.kv.KvWatchHub;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,13 +19,14 @@ final class LockService {
 
     private final StoreAccess access;
     private final KvStateMachine store;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
     private final Headers headers;
 
-    LockService(final StoreAccess access, final KvStateMachine store, final KvWatchHub hub, final Headers headers) {
+    LockService(
+            final StoreAccess access, final KvStateMachine store, final ClientWatches source, final Headers headers) {
         this.access = access;
         this.store = store;
-        this.hub = hub;
+        this.source = source;
         this.headers = headers;
     }
 
@@ -44,7 +44,7 @@ final class LockService {
     private CompletableFuture<LockResponse> lock(final ApiCall<?> call, final LockRequest request) {
         call.expectLongWait();
         return ApiMethod.cancelling(
-                new Locks(access.as(call.token()), hub).acquire(request.name(), request.lease(), new byte[0]),
+                new Locks(access, source, call.token()).acquire(request.name(), request.lease(), new byte[0]),
                 own -> new LockResponse(headers.at(store.revision()), own.key()));
     }
 

@@ -8,6 +8,7 @@ import io.balsa.kv.KvCompare.Relation;
 import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvLockKeys;
+import io.balsa.kv.KvPagedRead;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
@@ -15,14 +16,13 @@ import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
-import io.balsa.kv.KvWatch;
-import io.balsa.kv.KvWatchHub;
-import io.balsa.kv.KvWatcher;
+import io.grpc.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Acquires and releases locks for clients of etcd. An election is a lock, too: its holder is the leader. {@link KvLockKeys} describes how the
@@ -39,11 +39,14 @@ final class Locks {
     private static final long TTL_MS = 60_000;
 
     private final StoreAccess store;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
+    private final @Nullable String login;
 
-    Locks(final StoreAccess store, final KvWatchHub hub) {
-        this.store = store;
-        this.hub = hub;
+    /** @param login token of the client, or null */
+    Locks(final StoreAccess access, final ClientWatches source, final @Nullable String login) {
+        store = access.as(login);
+        this.login = login;
+        this.source = source;
     }
 
     /**
@@ -144,15 +147,14 @@ final class Locks {
         if (acquired.isDone()) {
             return CompletableFuture.failedFuture(new CancellationException());
         }
-        final byte[] query = new KvLockKeys(name).previous(own.token).toQuery();
-        return store.query(query, ReadMode.LINEARIZABLE).thenCompose(response -> {
-            final KvRecords older = KvRecords.decode(response);
+        return read(new KvLockKeys(name).previous(own.token)).thenCompose(older -> {
             if (older.records().isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
             final CompletableFuture<Void> changed = new CompletableFuture<>();
             final KvRange previous = KvRange.key(older.records().get(0).key());
-            final KvWatch watch = hub.watch(previous, older.revision() + 1, false, new FirstDelete(changed));
+            final ClientWatches.Handle watch =
+                    source.watchAfter(login, previous, older.revision(), new FirstDelete(changed));
             final CompletionStage<?> end = acquired;
             end.whenComplete((done, failure) -> changed.complete(null));
             return changed.thenCompose(done -> {
@@ -199,12 +201,28 @@ final class Locks {
      * Returns the key of the client that holds a lock, and the newest revision of the store. The result has no record if the lock is free.
      */
     CompletionStage<KvRecords> holder(final byte[] name) {
-        final byte[] query = new KvLockKeys(name).holder().toQuery();
-        return store.query(query, ReadMode.LINEARIZABLE).thenApply(KvRecords::decode);
+        return read(new KvLockKeys(name).holder());
+    }
+
+    /** Reads in slices, because any number of keys may begin with the name of a lock. */
+    private CompletionStage<KvRecords> read(final KvRead read) {
+        final KvPagedRead paged = new KvPagedRead(read);
+        final QueryLoop.Reader reader = new QueryLoop.Reader() {
+            @Override
+            public byte @Nullable [] nextQuery() {
+                return paged.nextQuery();
+            }
+
+            @Override
+            public void onResponse(final byte[] response) {
+                paged.onResponse(response);
+            }
+        };
+        return QueryLoop.run(store, ReadMode.LINEARIZABLE, reader).thenApply(done -> paged.result());
     }
 
     /** Ends a wait when a key is deleted. */
-    private record FirstDelete(CompletableFuture<Void> deleted) implements KvWatcher {
+    record FirstDelete(CompletableFuture<Void> deleted) implements ClientWatches.Watcher {
         @Override
         public boolean onChanges(final List<KvChange> changes, final long revision) {
             if (changes.stream().anyMatch(KvChange::isDelete)) {
@@ -218,6 +236,11 @@ final class Locks {
             // The watch may have missed the deletion because of the compaction. End the wait, so that the caller checks
             // the older keys again.
             deleted.complete(null);
+        }
+
+        @Override
+        public void onRefused(final Status status) {
+            deleted.completeExceptionally(status.asRuntimeException());
         }
     }
 }

@@ -18,13 +18,14 @@ import io.balsa.etcd.MaintenanceMessages.StatusResponse;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecords;
-import io.balsa.kv.KvState;
+import io.balsa.kv.KvStateMachine;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
 final class MaintenanceService {
@@ -36,6 +37,7 @@ final class MaintenanceService {
 
     private final RaftNode node;
     private final StoreAccess store;
+    private final KvStateMachine state;
     private final Headers headers;
     private final ClusterService cluster;
     private final StoreScans scans;
@@ -46,12 +48,14 @@ final class MaintenanceService {
     MaintenanceService(
             final RaftNode node,
             final StoreAccess store,
+            final KvStateMachine state,
             final Headers headers,
             final ClusterService cluster,
             final StoreScans scans,
             final Executor executor) {
         this.node = node;
         this.store = store;
+        this.state = state;
         this.headers = headers;
         this.cluster = cluster;
         this.scans = scans;
@@ -66,7 +70,7 @@ final class MaintenanceService {
                         PATH + "status",
                         StatusRequest.class,
                         StatusResponse.class,
-                        (call, request) -> state().thenApply(this::status)),
+                        (call, request) -> CompletableFuture.completedFuture(status())),
                 ApiMethod.unary(
                         NAME + "Alarm",
                         PATH + "alarm",
@@ -78,14 +82,15 @@ final class MaintenanceService {
                         PATH + "defragment",
                         DefragmentRequest.class,
                         DefragmentResponse.class,
-                        // There is nothing to defragment: the store reuses free memory by itself.
-                        (call, request) -> CompletableFuture.completedFuture(new DefragmentResponse(headers.at(0)))),
+                        (call, request) -> CompletableFuture.supplyAsync(() -> defragment(call.token()), executor)),
                 ApiMethod.unary(
                         NAME + "Hash",
                         PATH + "hash",
                         HashRequest.class,
                         HashResponse.class,
-                        (call, request) -> ApiMethod.cancelling(contentHash(store.as(call.token()), 0), result -> new HashResponse(headers.at(result.revision()), result.hash()))),
+                        (call, request) -> ApiMethod.cancelling(
+                                contentHash(store.as(call.token()), 0),
+                                result -> new HashResponse(headers.at(result.revision()), result.hash()))),
                 ApiMethod.unary(
                         NAME + "HashKV",
                         PATH + "hashkv",
@@ -108,14 +113,16 @@ final class MaintenanceService {
                                 .thenApply(done -> new MoveLeaderResponse(headers.at(0)))));
     }
 
-    /** Returns the state of this node's store. This works even while there is no leader. */
-    private CompletableFuture<KvState> state() {
-        return store.asGateway().query(KvState.toQuery(), ReadMode.LOCAL).thenApply(KvState::decode);
+    /** Only checks for the role root, which alone may read all rights. The store reuses free memory by itself. */
+    private DefragmentResponse defragment(final @Nullable String token) {
+        AuthService.users(store.as(token), ReadMode.LOCAL).read();
+        return new DefragmentResponse(headers.at(0));
     }
 
     private CompletableFuture<ContentHash> contentHash(final StoreAccess access, final long revision) {
         // This read needs the same rights as the hash, but visits almost no records.
-        final KvRead trial = KvRead.of(KvRange.all()).after(new byte[1]).keysOnly().limit(1);
+        final KvRead trial =
+                KvRead.of(KvRange.all()).after(new byte[1]).keysOnly().limit(1);
         final CompletableFuture<ContentHash> hash = new CompletableFuture<>();
         scans.start(
                 access.query(trial.toQuery(), ReadMode.LOCAL).thenAccept(KvRecords::decode),
@@ -125,20 +132,22 @@ final class MaintenanceService {
     }
 
     private CompletableFuture<HashKvResponse> hash(final StoreAccess access, final HashKvRequest request) {
-        final CompletableFuture<KvState> before = state();
+        final long compactedRevision = state.compactedRevision();
         return ApiMethod.cancelling(contentHash(access, request.revision()), result -> {
-            // This does not wait long: the query was sent before those of the hash.
-            final KvState state = before.join();
             // Like etcd, refuse to hash the records at the revision of the last compaction, although they are readable.
-            if (request.revision() > 0 && request.revision() == state.compactedRevision()) {
+            if (request.revision() > 0 && request.revision() == compactedRevision) {
                 throw EtcdError.COMPACTED.exception();
             }
             return new HashKvResponse(
-                    headers.at(Math.max(state.revision(), result.revision())), result.hash(), state.compactedRevision(), result.revision());
+                    headers.at(Math.max(state.revision(), result.revision())),
+                    result.hash(),
+                    compactedRevision,
+                    result.revision());
         });
     }
 
-    private StatusResponse status(final KvState state) {
+    /** Returns the status of this node. Every client may see it, even while there is no leader. */
+    private StatusResponse status() {
         final NodeStatus status = node.status();
         return new StatusResponse(
                 headers.at(state.revision()),

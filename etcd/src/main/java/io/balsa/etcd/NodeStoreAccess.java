@@ -190,7 +190,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
 
         private static StatusRuntimeException failure(final ResponseStatus status, final String reason) {
             return switch (status) {
-                case NOT_LEADER -> EtcdError.NO_LEADER.exception();
+                case NOT_LEADER, TOO_OLD -> EtcdError.NO_LEADER.exception();
                 case TOO_LARGE -> EtcdError.REQUEST_TOO_LARGE.exception();
                 case DISK_FULL -> EtcdError.NO_SPACE.exception();
                 case SHUTTING_DOWN -> EtcdError.STOPPED.exception();

@@ -6,9 +6,7 @@ import io.balsa.kv.KvChange;
 import io.balsa.kv.KvLockKeys;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
-import io.balsa.kv.KvWatch;
-import io.balsa.kv.KvWatchHub;
-import io.balsa.kv.KvWatcher;
+import io.grpc.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +16,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
+final class Observation implements ApiCall.Listener<LeaderRequest>, ClientWatches.Watcher {
     private final ApiCall<LeaderResponse> call;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
     private final Locks locks;
     private final Headers headers;
     private byte[] name = new byte[0];
-    private @Nullable KvWatch watch;
+    private ClientWatches.@Nullable Handle watch;
     /** Revision of the last change that was sent to the client. */
     private long sentRevision;
 
+    private boolean hasRequest;
     private boolean isReading;
     private boolean hasChanged;
 
-    Observation(final ApiCall<LeaderResponse> call, final KvWatchHub hub, final Locks locks, final Headers headers) {
+    Observation(
+            final ApiCall<LeaderResponse> call, final ClientWatches source, final Locks locks, final Headers headers) {
         this.call = call;
-        this.hub = hub;
+        this.source = source;
         this.locks = locks;
         this.headers = headers;
     }
@@ -41,12 +41,16 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
     @Override
     public synchronized void onRequest(final LeaderRequest request) {
         name = request.name();
+        hasRequest = true;
         read();
     }
 
     @Override
-    public void onLastRequest() {
-        // Nothing to do: the server keeps sending updates until the client ends the call.
+    public synchronized void onLastRequest() {
+        // After a request, the server keeps sending updates until the client ends the call.
+        if (!hasRequest) {
+            call.end(Status.INTERNAL.withDescription("the call has no request"));
+        }
     }
 
     @Override
@@ -58,7 +62,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
 
     @Override
     public synchronized void onCancel() {
-        final KvWatch current = watch;
+        final ClientWatches.Handle current = watch;
         if (current != null) {
             current.close();
         }
@@ -73,9 +77,15 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
 
     @Override
     public synchronized void onCompacted(final long oldestRevision) {
+        onCancel();
         watch = null;
         hasChanged = true;
         read();
+    }
+
+    @Override
+    public synchronized void onRefused(final Status status) {
+        call.end(status);
     }
 
     /** Reads the current leader, unless a read is already running. */
@@ -85,10 +95,8 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
         }
         isReading = true;
         hasChanged = false;
-        locks.holder(name).whenComplete((first, failure) -> {
-            if (failure == null) {
-                onLeader(first);
-            } else {
+        locks.holder(name).thenAccept(this::onLeader).whenComplete((done, failure) -> {
+            if (failure != null) {
                 onCancel();
                 call.end(EtcdError.statusOf(failure));
             }
@@ -98,7 +106,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
     private synchronized void onLeader(final KvRecords first) {
         isReading = false;
         if (watch == null && !call.isCancelled()) {
-            watch = hub.watch(new KvLockKeys(name).range(), first.revision() + 1, false, this);
+            watch = source.watchAfter(call.token(), new KvLockKeys(name).range(), first.revision(), this);
         }
         final KvRecord leader =
                 first.records().isEmpty() ? null : first.records().get(0);

@@ -2,12 +2,9 @@ package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
 import io.balsa.kv.KvLogin;
-import io.balsa.kv.KvPagedRead;
-import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
-import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -34,49 +31,13 @@ interface StoreAccess {
         return catchUp().handle((done, failure) -> answer);
     }
 
-    /** Reads a result that may need several responses, by sending one query after another to this node. */
-    default CompletableFuture<KvRecords> readAll(final KvPagedRead read, final ReadMode mode) {
-        final byte[] query = read.nextQuery();
-        return query == null
-                ? CompletableFuture.completedFuture(read.result())
-                : query(query, mode).thenCompose(response -> {
-                    read.onResponse(response);
-                    return readAll(read, mode);
-                });
-    }
-
     /**
      * Returns an object that sends requests as a user. The store checks the rights.
      *
      * @param token token of the user, null if the client has none
      */
     default StoreAccess as(final @Nullable String token) {
-        if (token == null) {
-            return this;
-        }
-        final byte[] bytes;
-        try {
-            bytes = HexFormat.of().parseHex(token);
-        } catch (final IllegalArgumentException e) {
-            throw EtcdError.INVALID_AUTH_TOKEN.exception();
-        }
-        return wrapping(this, bytes);
-    }
-
-    /** Returns an object that sends the gateway's own queries. This node executes them locally, with all rights. */
-    default StoreAccess asGateway() {
-        final StoreAccess outer = this;
-        return new StoreAccess() {
-            @Override
-            public CompletableFuture<byte[]> command(final byte[] command) {
-                return outer.command(command);
-            }
-
-            @Override
-            public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-                return outer.query(KvLogin.asThisProcess(query), ReadMode.LOCAL);
-            }
-        };
+        return token == null ? this : wrapping(this, Tokens.parse(token));
     }
 
     private static StoreAccess wrapping(final StoreAccess outer, final byte[] token) {

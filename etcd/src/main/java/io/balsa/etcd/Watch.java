@@ -8,8 +8,7 @@ import io.balsa.etcd.WatchMessages.WatchCreateRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRecord;
-import io.balsa.kv.KvWatch;
-import io.balsa.kv.KvWatcher;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One watch of a client. Translates the changes in its key range to etcd's events.
  *
- * <p>Threading: the {@code KvWatchHub} calls the methods of {@link KvWatcher}, and the stream calls all other methods.
+ * <p>Threading: {@link ClientWatches} calls the methods of {@link ClientWatches.Watcher}, and the stream calls all other methods.
  */
-final class Watch implements KvWatcher {
+final class Watch implements ClientWatches.Watcher {
     private final WatchStream stream;
     private final long id;
     private final WatchCreateRequest request;
     private final int maxResponseBytes;
-    private volatile @Nullable KvWatch position;
+    private volatile ClientWatches.@Nullable Handle position;
     private volatile boolean isIdle;
 
     /**
@@ -41,8 +40,8 @@ final class Watch implements KvWatcher {
         this.maxResponseBytes = maxResponseBytes;
     }
 
-    /** Sets the {@code KvWatch} that tracks which changes this watch has already received. */
-    void start(final KvWatch newPosition) {
+    /** Sets the handle that tracks which changes this watch has already received. */
+    void start(final ClientWatches.Handle newPosition) {
         position = newPosition;
     }
 
@@ -52,7 +51,7 @@ final class Watch implements KvWatcher {
 
     /** Returns the revision up to which the client has got all changes. */
     long revision() {
-        final KvWatch current = position;
+        final ClientWatches.Handle current = position;
         return current == null ? 0 : current.revision();
     }
 
@@ -77,14 +76,14 @@ final class Watch implements KvWatcher {
     }
 
     void resume() {
-        final KvWatch current = position;
+        final ClientWatches.Handle current = position;
         if (current != null) {
             current.resume();
         }
     }
 
     void close() {
-        final KvWatch current = position;
+        final ClientWatches.Handle current = position;
         if (current != null) {
             current.close();
         }
@@ -118,6 +117,11 @@ final class Watch implements KvWatcher {
     @Override
     public void onCompacted(final long oldestRevision) {
         stream.end(this, oldestRevision);
+    }
+
+    @Override
+    public void onRefused(final Status status) {
+        stream.refuse(this, status);
     }
 
     private Event event(final KvChange change, final List<KvChange> all) {

@@ -3,7 +3,6 @@ package io.balsa.etcd;
 import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.KvWatchHub;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +17,7 @@ final class WatchService {
     private final LeaderAbsence absence;
     private final StoreAccess access;
     private final KvStateMachine store;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
     private final Headers headers;
     private final EtcdSettings settings;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
@@ -28,13 +27,13 @@ final class WatchService {
             final LeaderAbsence absence,
             final StoreAccess access,
             final KvStateMachine store,
-            final KvWatchHub hub,
+            final ClientWatches source,
             final Headers headers,
             final EtcdSettings settings) {
         this.absence = absence;
         this.access = access;
         this.store = store;
-        this.hub = hub;
+        this.source = source;
         this.headers = headers;
         this.settings = settings;
     }
@@ -53,7 +52,7 @@ final class WatchService {
         final WatchStream stream = new WatchStream(
                 call,
                 access.as(call.token()),
-                hub,
+                source,
                 store::revision,
                 headers,
                 settings.maxRequestBytes(),

@@ -1,14 +1,11 @@
 package io.balsa.etcd;
 
-import io.balsa.client.ReadMode;
 import io.balsa.etcd.WatchMessages.WatchCreateRequest;
 import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
-import io.balsa.kv.KvChanges;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRequestLayout;
-import io.balsa.kv.KvWatchHub;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Collection;
@@ -28,10 +25,12 @@ import java.util.function.LongSupplier;
 final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /** Id in answers that do not refer to a single watch. */
     private static final long NO_WATCH = -1;
+    /** The memory of a waiting request and its futures, without the keys and filters. */
+    private static final int REQUEST_BYTES = 512;
 
     private final ApiCall<WatchResponse> call;
     private final StoreAccess access;
-    private final KvWatchHub hub;
+    private final ClientWatches source;
     private final LongSupplier revision;
     private final Headers headers;
     private final int maxResponseBytes;
@@ -51,14 +50,14 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     WatchStream(
             final ApiCall<WatchResponse> call,
             final StoreAccess access,
-            final KvWatchHub hub,
+            final ClientWatches source,
             final LongSupplier revision,
             final Headers headers,
             final int maxResponseBytes,
             final Consumer<WatchStream> onEnd) {
         this.call = call;
         this.access = access;
-        this.hub = hub;
+        this.source = source;
         this.revision = revision;
         this.headers = headers;
         this.maxResponseBytes = maxResponseBytes;
@@ -68,15 +67,25 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     @Override
     public synchronized void onRequest(final WatchRequest request) {
         final WatchCreateRequest created = request.createRequest();
+        final int bytes = created == null ? REQUEST_BYTES : bytesOf(created);
+        call.holdRequests(bytes);
         final CompletionStage<?> next = created == null
                 ? last.thenRun(() -> execute(request))
                 : last.thenCompose(done -> headers.told().applied()).thenCompose(done -> checkAndCreate(created));
         last = next.handle((done, failure) -> {
+            call.releaseRequests(bytes);
             if (failure != null) {
                 end(EtcdError.statusOf(failure));
             }
             return null;
         });
+    }
+
+    private static int bytesOf(final WatchCreateRequest request) {
+        return REQUEST_BYTES
+                + request.key().length
+                + request.rangeEnd().length
+                + Long.BYTES * request.filters().size();
     }
 
     /**
@@ -99,33 +108,27 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
-    /**
-     * Returns the reason why the client may not watch a range, or an empty string. This method sends a query for future changes of the
-     * range, only so that the store checks the client's rights.
-     */
+    /** Returns the reason why the client may not watch a range, or an empty string. */
     private CompletionStage<String> refusal(final WatchCreateRequest request) {
         if (Math.max(request.key().length, request.rangeEnd().length) > KvRequestLayout.MAX_KEY_LENGTH) {
-            return CompletableFuture.completedFuture(refusal("InvalidArgument", EtcdError.REQUEST_TOO_LARGE.status()));
+            return CompletableFuture.completedFuture(reason(EtcdError.REQUEST_TOO_LARGE.status()));
         }
-        final byte[] query = KvChanges.toQuery(range(request), Long.MAX_VALUE, 0, false);
-        return access.query(query, ReadMode.LOCAL).thenApply(response -> {
-            try {
-                KvChanges.decode(response);
-                return "";
-            } catch (final KvException e) {
-                final Status status = EtcdError.statusOf(e);
-                return switch (e.status()) {
-                    case USER_REQUIRED -> refusal("InvalidArgument", status);
-                    case INVALID_TOKEN -> refusal("Unauthenticated", status);
-                    case PERMISSION_DENIED -> refusal("PermissionDenied", status);
-                    default -> "";
-                };
-            }
-        });
+        return ClientWatches.check(access, range(request))
+                .thenApply(allowed -> "")
+                .exceptionallyCompose(failure -> failure.getCause() instanceof KvException
+                        ? CompletableFuture.completedFuture(reason(EtcdError.statusOf(failure)))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Formats a gRPC status as the error text that etcd clients expect. */
-    private static String refusal(final String code, final Status status) {
+    private static String reason(final Status status) {
+        final String code =
+                switch (status.getCode()) {
+                    case INVALID_ARGUMENT -> "InvalidArgument";
+                    case UNAUTHENTICATED -> "Unauthenticated";
+                    case PERMISSION_DENIED -> "PermissionDenied";
+                    default -> "Unknown";
+                };
         return "rpc error: code = " + code + " desc = " + status.getDescription();
     }
 
@@ -148,10 +151,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         final Watch watch = new Watch(this, id, request, maxResponseBytes);
         watch.onKnown(first - 1);
         watches.put(id, watch);
-        watch.start(
-                first > newest
-                        ? hub.watchUncompacted(range(request), first, request.prevKv(), watch)
-                        : hub.watch(range(request), first, request.prevKv(), watch));
+        watch.start(source.watch(call.token(), range(request), first, request.prevKv(), first > newest, watch));
     }
 
     private String check(final WatchCreateRequest request) {
@@ -176,10 +176,24 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     private void cancel(final long id) {
-        final Watch watch = watches.remove(id);
+        final Watch watch = watches.get(id);
         if (watch != null) {
+            cancel(watch, 0, "");
+        }
+    }
+
+    private void cancel(final Watch watch, final long compactedRevision, final String reason) {
+        if (watches.remove(watch.id(), watch)) {
             watch.close();
-            call.send(new WatchResponse(headers.at(revision.getAsLong()), id, false, true, 0, "", false, List.of()));
+            call.send(new WatchResponse(
+                    headers.at(revision.getAsLong()),
+                    watch.id(),
+                    false,
+                    true,
+                    compactedRevision,
+                    reason,
+                    false,
+                    List.of()));
         }
     }
 
@@ -230,16 +244,15 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /** Ends a watch because a compaction has deleted changes that it has not received yet. */
     synchronized void end(final Watch watch, final long compactedRevision) {
-        if (watches.remove(watch.id(), watch)) {
-            call.send(new WatchResponse(
-                    headers.at(revision.getAsLong()),
-                    watch.id(),
-                    false,
-                    true,
-                    compactedRevision,
-                    "",
-                    false,
-                    List.of()));
+        cancel(watch, compactedRevision, "");
+    }
+
+    /** Ends a watch whose range the client may no longer read. Any other reason, such as the end of the login, ends the whole stream. */
+    synchronized void refuse(final Watch watch, final Status status) {
+        if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+            cancel(watch, 0, reason(status));
+        } else {
+            end(status);
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.BiFunction;
 
 /** A node of the key-value store with the gateway, in this process. */
 final class GatewayNode implements AutoCloseable {
@@ -18,22 +19,29 @@ final class GatewayNode implements AutoCloseable {
     private static final int FIRST_PORT =
             24_000 + (int) (ProcessHandle.current().pid() % 100) * 20;
 
+    private final KvStateMachine store = new KvStateMachine();
     private final RaftNode node;
     private final EtcdGateway.Running gateway;
 
-    private GatewayNode(final NodeConfig config, final Properties settings) {
-        final KvStateMachine store = new KvStateMachine();
-        node = RaftNode.launch(config, store);
+    private GatewayNode(
+            final NodeConfig config,
+            final Properties settings,
+            final BiFunction<NodeConfig, KvStateMachine, RaftNode> launcher) {
+        node = launcher.apply(config, store);
         settings.putIfAbsent("etcd.port", "0");
         gateway = (EtcdGateway.Running) new EtcdGateway().start(node, store, settings);
     }
 
     /** Starts a new cluster with this number of nodes. */
     static List<GatewayNode> cluster(final Path folder, final int size) {
-        return cluster(folder, size, new Properties());
+        return cluster(folder, size, new Properties(), RaftNode::launch);
     }
 
-    private static List<GatewayNode> cluster(final Path folder, final int size, final Properties settings) {
+    static List<GatewayNode> cluster(
+            final Path folder,
+            final int size,
+            final Properties settings,
+            final BiFunction<NodeConfig, KvStateMachine, RaftNode> launcher) {
         final List<Integer> ports = FreePorts.find(FIRST_PORT, 2 * size);
         final Member[] members = new Member[size];
         for (int i = 0; i < size; i++) {
@@ -50,7 +58,7 @@ final class GatewayNode implements AutoCloseable {
                     .syncPolicy(SyncPolicy.NEVER)
                     .set(NodeSetting.SEGMENT_BYTES, 4 << 20)
                     .build();
-            nodes.add(new GatewayNode(config, settings));
+            nodes.add(new GatewayNode(config, settings, launcher));
         }
         return nodes;
     }
@@ -61,7 +69,7 @@ final class GatewayNode implements AutoCloseable {
 
     /** @param settings further settings of the gateway */
     static GatewayNode start(final Path folder, final Properties settings) {
-        return cluster(folder, 1, settings).get(0);
+        return cluster(folder, 1, settings, RaftNode::launch).get(0);
     }
 
     /** Starts this closed node again, with other settings of the gateway and the node settings that follow from them. */
@@ -70,12 +78,25 @@ final class GatewayNode implements AutoCloseable {
                 .properties(node.config().toProperties())
                 .properties(new EtcdGateway().nodeDefaults(settings))
                 .build();
-        return new GatewayNode(config, settings);
+        return new GatewayNode(config, settings, RaftNode::launch);
     }
 
     /** Returns the port for clients of etcd. */
     int port() {
         return gateway.port();
+    }
+
+    /** Returns another source of changes, which takes the store's notices from the gateway's own source. */
+    ClientWatches watchesThrough(final StoreAccess access) {
+        return new ClientWatches(node, store, new ClientAccess(access, store, System::currentTimeMillis));
+    }
+
+    KvStateMachine store() {
+        return store;
+    }
+
+    List<ApiMethod<?, ?>> methods() {
+        return gateway.methods();
     }
 
     RaftNode node() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.kv.KvCallers;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.etcd.jetcd.api.AuthEnableRequest;
@@ -33,7 +34,7 @@ final class LaggingNodeTest {
     private GatewayNode empty;
     private NodeStoreAccess newState;
     private NodeStoreAccess oldState;
-    private StoreAccess follower;
+    private Follower follower;
     private ApiServer server;
     private ApiClient client;
 
@@ -54,7 +55,7 @@ final class LaggingNodeTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 1,
                 EtcdSettings.of(settings, leader.node().config()),
-                new AuthService(follower, new KvStateMachine(), new Headers(leader.node(), () -> 0), Runnable::run)
+                new AuthService(follower, follower::state, new Headers(leader.node(), () -> 0), Runnable::run)
                         .methods(),
                 Map.of());
         client = new ApiClient(server.port());
@@ -85,13 +86,16 @@ final class LaggingNodeTest {
     void shouldApplyAChangeOfTheRightsBeforeItAnswers() {
         client.send(new Call<>(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance()));
 
-        assertThat(AuthService.users(follower.asGateway()).read().rights().isEnabled())
-                .isTrue();
+        assertThat(KvCallers.of(follower.state()).isEnabled()).isTrue();
     }
 
     /** After a command, local queries see the old state. They see the new state only after a linearizable query. */
     private final class Follower implements StoreAccess {
         private volatile boolean isBehind;
+
+        KvStateMachine state() {
+            return (isBehind ? empty : leader).store();
+        }
 
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {

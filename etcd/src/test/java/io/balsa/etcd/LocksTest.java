@@ -12,7 +12,6 @@ import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvTxn;
-import io.balsa.kv.KvWatchHub;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,14 +33,13 @@ final class LocksTest {
     void shouldLeaveTheQueueWhenTheWaitFails() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
             final Locks.ClientKey holder =
-                    new Locks(store, hub).acquire(NAME, 0, NAME).get();
+                    new Locks(store, source, null).acquire(NAME, 0, NAME).get();
 
             final CompletableFuture<Locks.ClientKey> second =
-                    new Locks(new WithoutReads(store), hub).acquire(NAME, 0, NAME);
+                    new Locks(new WithoutReads(store), source, null).acquire(NAME, 0, NAME);
 
             assertThatThrownBy(second::get).hasMessageContaining("no leader");
             final byte[] query = KvRead.of(new KvLockKeys(NAME).range()).toQuery();
@@ -56,11 +54,10 @@ final class LocksTest {
     void shouldLeaveTheQueueWhenTheSecondCallOfACandidateFails() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
             final Locks.ClientKey leader =
-                    new Locks(store, hub).acquire(NAME, 0, NAME).get();
+                    new Locks(store, source, null).acquire(NAME, 0, NAME).get();
             final long lease = KvLeaseLayout.granted(
                             store.command(KvLeaseLayout.grant(0, 60_000)).get())
                     .id();
@@ -68,7 +65,7 @@ final class LocksTest {
             store.command(KvTxn.create().then(KvPut.of(key, NAME).lease(lease)).toCommand())
                     .get();
 
-            assertThatThrownBy(() -> new Locks(new WithoutReads(store), hub)
+            assertThatThrownBy(() -> new Locks(new WithoutReads(store), source, null)
                             .acquire(NAME, lease, new byte[0])
                             .get())
                     .hasMessageContaining("no leader");
@@ -85,14 +82,13 @@ final class LocksTest {
     void shouldRejectACampaignWhenItsLeaseHasEnded() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
             final Locks.ClientKey leader =
-                    new Locks(store, hub).acquire(NAME, 0, NAME).get();
+                    new Locks(store, source, null).acquire(NAME, 0, NAME).get();
             store.command(KvLeaseLayout.revoke(leader.leaseId())).get();
 
-            assertThatThrownBy(() -> new Locks(store, hub)
+            assertThatThrownBy(() -> new Locks(store, source, null)
                             .acquire(NAME, leader.leaseId(), new byte[0])
                             .get())
                     .cause()
@@ -106,23 +102,22 @@ final class LocksTest {
     void shouldKeepTheLockWhenItsHolderAsksAgainAndTheCallFails() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
             final Locks.ClientKey holder =
-                    new Locks(store, hub).acquire(NAME, 0, NAME).get();
+                    new Locks(store, source, null).acquire(NAME, 0, NAME).get();
 
-            final Locks.ClientKey again = new Locks(new WithoutReads(store), hub)
+            final Locks.ClientKey again = new Locks(new WithoutReads(store), source, null)
                     .acquire(NAME, holder.leaseId(), NAME)
                     .get();
             assertThat(again.token()).isEqualTo(holder.token());
 
             final CompletableFuture<Void> answers = new CompletableFuture<>();
-            new Locks(new Late(store, answers), hub)
+            new Locks(new Late(store, answers), source, null)
                     .acquire(NAME, holder.leaseId(), NAME)
                     .cancel(false);
             answers.complete(null);
-            assertThat(new Locks(store, hub)
+            assertThat(new Locks(store, source, null)
                             .holder(NAME)
                             .toCompletableFuture()
                             .get()
@@ -138,14 +133,13 @@ final class LocksTest {
     void shouldKeepTheKeyOfARetryWhenACancelledCallEndsLate(final boolean isFreeBeforeRetry) throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
-            final Locks locks = new Locks(store, hub);
+            final Locks locks = new Locks(store, source, null);
             final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
             final long lease = grant(store);
             final SecondCommandHeld slow = new SecondCommandHeld(store);
-            new Locks(slow, hub).acquire(NAME, lease, NAME).cancel(false);
+            new Locks(slow, source, null).acquire(NAME, lease, NAME).cancel(false);
             final byte[] cleanUp = slow.held.get();
 
             if (isFreeBeforeRetry) {
@@ -165,15 +159,14 @@ final class LocksTest {
     void shouldKeepTheLockOfARetryWhenACancelledCallStartsLate() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
-            final Locks locks = new Locks(store, hub);
+            final Locks locks = new Locks(store, source, null);
             final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
             final long lease = grant(store);
             final CompletableFuture<Locks.ClientKey> retry = locks.acquire(NAME, lease, NAME);
             final SecondCommandHeld slow = new SecondCommandHeld(store);
-            new Locks(slow, hub).acquire(NAME, lease, NAME).cancel(false);
+            new Locks(slow, source, null).acquire(NAME, lease, NAME).cancel(false);
             final byte[] cleanUp = slow.held.get();
 
             locks.release(holder).toCompletableFuture().get();

@@ -9,7 +9,6 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvState;
-import io.balsa.kv.KvWatchHub;
 import io.grpc.Status;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,8 +31,7 @@ final class WatchStreamTest {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
                 KvClient client = KvClient.open(ClientConfig.of(node.node()));
-                KvWatchHub hub = new KvWatchHub(
-                        query -> store.query(query, ReadMode.LOCAL).join(), 10)) {
+                ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
             final LongSupplier revision = () -> KvState.decode(
                             store.query(KvState.toQuery(), ReadMode.LOCAL).join())
@@ -42,7 +40,7 @@ final class WatchStreamTest {
             final Answers call = new Answers(new LinkedBlockingQueue<>());
             final StoreAccess overtaken = new Overtaken(store, () -> client.put(KEY, KEY));
             final WatchStream stream = new WatchStream(
-                    call, overtaken, hub, revision, new Headers(node.node(), revision), 1 << 20, ended -> {});
+                    call, overtaken, source, revision, new Headers(node.node(), revision), 1 << 20, ended -> {});
 
             stream.onRequest(new WatchRequest(
                     new WatchCreateRequest(KEY, new byte[0], 0, false, List.of(), false, 0, false), null, null));

@@ -1,0 +1,81 @@
+package io.balsa.etcd;
+
+import io.balsa.client.ReadMode;
+import io.balsa.kv.KvCallers;
+import io.balsa.kv.KvLeaseLayout;
+import io.balsa.kv.KvLogin;
+import io.balsa.kv.KvStateMachine;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The access to the store that all services use. It has no rights of its own: the store decides about each request by the client's token.
+ *
+ * <p>Threading: any thread.
+ */
+final class ClientAccess implements StoreAccess {
+    /** A token that is in use is extended about this often. */
+    private static final long EXTENSION_INTERVAL_MS = 60_000;
+
+    private final StoreAccess store;
+    private final KvStateMachine state;
+    private final LongSupplier clockMs;
+    /** The times of recent requests to extend tokens. It holds only tokens that the store knows. */
+    private final Map<ByteBuffer, Long> extensions = new ConcurrentHashMap<>();
+
+    /** @param clockMs returns the milliseconds since 1970 */
+    ClientAccess(final StoreAccess store, final KvStateMachine state, final LongSupplier clockMs) {
+        this.store = store;
+        this.state = state;
+        this.clockMs = clockMs;
+    }
+
+    /**
+     * {@inheritDoc} The command of an unknown client is not sent. All clients of this gateway share one session, and a refusal by the leader
+     * would make the session repeat the commands of the others.
+     */
+    @Override
+    public CompletableFuture<byte[]> command(final byte[] command) {
+        if (KvCallers.of(state).refusalOf(command) == null) {
+            return store.command(command);
+        }
+        // This node may not know the login yet.
+        return store.catchUp().thenCompose(done -> {
+            final byte[] refusal = KvCallers.of(state).refusalOf(command);
+            return refusal == null ? store.command(command) : CompletableFuture.completedFuture(refusal);
+        });
+    }
+
+    @Override
+    public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+        return store.query(query, mode);
+    }
+
+    @Override
+    public StoreAccess as(final @Nullable String token) {
+        if (token != null) {
+            keepAlive(Tokens.parse(token));
+        }
+        return StoreAccess.super.as(token);
+    }
+
+    /** Keeps a token from expiring. Only a command extends a token, so a client that only reads or watches needs an empty command. */
+    void keepAlive(final byte[] token) {
+        final long nowMs = clockMs.getAsLong();
+        if (KvCallers.of(state).isUnusedSince(token, nowMs - EXTENSION_INTERVAL_MS)
+                && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null) {
+            // If this fails, a later use of the token tries again.
+            final CompletableFuture<?> unused = store.command(KvLogin.asUser(token, KvLeaseLayout.renew()));
+        }
+    }
+
+    /** Called once a second. */
+    void tick() {
+        final long nowMs = clockMs.getAsLong();
+        extensions.values().removeIf(sentMs -> Math.abs(nowMs - sentMs) >= EXTENSION_INTERVAL_MS);
+    }
+}

@@ -1,0 +1,107 @@
+package io.balsa.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.StatusProbe;
+import io.balsa.kv.KvLeaseLayout;
+import io.balsa.kv.KvLogin;
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
+import io.balsa.kv.KvState;
+import io.balsa.kv.KvTxn;
+import io.balsa.kv.KvUsers;
+import io.balsa.node.ShiftedClock;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.agrona.CloseHelper;
+
+/** Nodes with gateways and strict users. The users ann and bob may use only the keys that begin with "shop". */
+final class GuardedCluster implements AutoCloseable {
+    static final String PASSWORD = "pw";
+    /** The lease of the key "safe". */
+    static final long FOREIGN_LEASE = 7;
+
+    final ShiftedClock clock = new ShiftedClock();
+    final List<GatewayNode> nodes;
+    private final BalsaClient client;
+
+    /** @param age how far the clock of the nodes is behind at first */
+    GuardedCluster(final Path folder, final int size, final Duration age) throws GeneralSecurityException {
+        clock.shift(-age.toMillis());
+        nodes = GatewayNode.cluster(folder, size, new Properties(), clock::launch);
+        client = BalsaClient.open(ClientConfig.of(nodes.get(0).node()));
+        await(() -> KvState.decode(client.query(KvState.toQuery())).limits().keepSomething());
+        putSecret(new byte[KvLogin.TOKEN_LENGTH]);
+        // The snapshots contain the secret, but no users.
+        for (final GatewayNode node : nodes) {
+            await(() -> node.store().revision() > 1);
+            try (StatusProbe probe = StatusProbe.of(node.node().config().self().clientAddress(), 0)) {
+                probe.askForSnapshot(Duration.ofSeconds(30));
+            }
+            await(() -> node.node().status().snapshotIndex() > 0);
+        }
+        final KvPassword password = quickPassword();
+        final KvUsers users = new KvUsers(client::command, client::query);
+        users.setStrict(true);
+        users.change(
+                rights -> rights.withRole("shop", List.of(new KvRights.Permission(KvRange.prefix("shop"), true, true)))
+                        .withUser("root", new KvRights.User(password, List.of(KvRights.ROOT)))
+                        .withUser("ann", new KvRights.User(password, List.of("shop")))
+                        .withUser("bob", new KvRights.User(password, List.of("shop")))
+                        .enabled(true));
+    }
+
+    /** Returns the data of {@link #PASSWORD} with one round of hashing, so that a login takes no time. */
+    private static KvPassword quickPassword() throws GeneralSecurityException {
+        final byte[] salt = new byte[16];
+        final byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                .generateSecret(new PBEKeySpec((PASSWORD + '\n').toCharArray(), salt, 1, 256))
+                .getEncoded();
+        return new KvPassword(salt, 1, MessageDigest.getInstance("SHA-256").digest(key));
+    }
+
+    byte[] login(final String user) {
+        return KvLogin.token(client::command, client::query, user, PASSWORD);
+    }
+
+    KvUsers users(final byte[] token) {
+        return new KvUsers(command -> command(token, command), query -> client.query(KvLogin.asUser(token, query)));
+    }
+
+    byte[] command(final byte[] token, final byte[] command) {
+        return client.command(KvLogin.asUser(token, command));
+    }
+
+    void putSecret(final byte[] token) {
+        command(token, KvLeaseLayout.grant(FOREIGN_LEASE, Duration.ofDays(9).toMillis()));
+        final KvPut put = KvPut.of("safe".getBytes(UTF_8), "secret".getBytes(UTF_8));
+        command(token, KvTxn.create().then(put.lease(FOREIGN_LEASE)).toCommand());
+    }
+
+    /** Waits for a condition. The time limit of the test ends the wait. */
+    static void await(final BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted()).isFalse();
+            LockSupport.parkNanos(2_000_000);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        CloseHelper.closeAll(nodes);
+    }
+}
