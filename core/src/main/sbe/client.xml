@@ -219,7 +219,8 @@
 
     <sbe:message name="Pong" id="14"
                  description="Answer to Ping. If the members have changed, the node also sends one after the next command, query or Ping, with the
-                              nonce 0 and a body like memberAddresses in ClientWelcome">
+                              nonce 0 and a body like memberAddresses in ClientWelcome. While a slow query of the client runs, the node sends
+                              Pongs with the lowest int64 as their nonce">
         <field name="nonce" id="1" type="int64"/>
     </sbe:message>
 

@@ -16,12 +16,13 @@
       5   addresses that members announce
       6   zones of the members; also the rule that commits need two zones (entry.xml)
       7   witnesses, which need no message: see IndexReport
+      8   counts of the exceptions of the state machine
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="7" semanticVersion="7.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="8" semanticVersion="8.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -194,6 +195,16 @@
     <sbe:message name="TimeoutNow" id="16" blockLength="16" description="Asks the receiver to start an election immediately (thesis, 3.10)">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
+    </sbe:message>
+
+    <!-- Sent only after a state machine has thrown an exception -->
+    <sbe:message name="ExceptionCount" id="26" sinceVersion="8" blockLength="32"
+                 description="How many exceptions the sender's state machine threw while it applied a range of entries">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="question" id="2" type="int32" description="1 asks for the receiver's count for the same range; 0 is the answer"/>
+        <field name="firstIndex" id="3" type="int64" description="Index of the first entry of the range"/>
+        <field name="lastIndex" id="4" type="int64" description="Index of the last entry of the range"/>
+        <field name="exceptions" id="5" type="int64" description="Number of exceptions, -1 if the sender does not know it"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -44,6 +44,7 @@ public final class AdministratorCheck {
      * @param credentials the credentials that the client has sent
      */
     public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
+        apply.runningCall().begin(ServiceCall.ADMISSION);
         try {
             stateMachine.checkAdministrator(apply.users().ofConnection(connectionId), credentials);
             return null;
@@ -53,6 +54,8 @@ public final class AdministratorCheck {
             // Report the exception as a rejection: a client's request must not be able to stop the node.
             MachineCalls.throwUnlessHarmless(e);
             return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
+        } finally {
+            apply.runningCall().end();
         }
     }
 }

@@ -49,6 +49,7 @@ public final class ApplyAgent implements Agent {
     private final PendingReply reply;
     private final MachineCalls calls;
     private final StateHashes hashes;
+    private final ThrownExceptions exceptions;
     private final QueryRunner queries;
     private final CommandVersion version;
     private final ReplicatedClock clock;
@@ -95,6 +96,7 @@ public final class ApplyAgent implements Agent {
         this.cursor = cursor;
         this.stateMachine = stateMachine;
         calls = new MachineCalls(stateMachine);
+        exceptions = calls.exceptions();
         hashes = new StateHashes(stateMachine, calls);
         version = new CommandVersion(stateMachine.commandVersion());
         clock = new ReplicatedClock(stateMachine, calls);
@@ -105,7 +107,7 @@ public final class ApplyAgent implements Agent {
         this.memberships = memberships;
         limit = new WorkLimit(batchLimit);
         final ResponseBuffer response = new ResponseBuffer(maxResponseLength);
-        reply = new PendingReply(egress, response.bytes(), gatewayId);
+        reply = new PendingReply(egress, response.bytes(), gatewayId, exceptions);
         commandEntries = new CommandEntries(sessions, calls, version, clock, response, reply, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
         rights = new RightsGuard(stateMachine, sessions, version, this::appliedIndex);
@@ -194,6 +196,16 @@ public final class ApplyAgent implements Agent {
         return hashes;
     }
 
+    /** Returns the exceptions that the state machine has thrown for entries. */
+    public ThrownExceptions exceptions() {
+        return exceptions;
+    }
+
+    /** Returns the mark that shows which call to the service is running. */
+    public RunningCall runningCall() {
+        return calls.running();
+    }
+
     /** Returns the object that knows the user of each session and connection. */
     public SessionUsers users() {
         return users;
@@ -274,6 +286,7 @@ public final class ApplyAgent implements Agent {
             placed = false;
             isInEntry = false;
             appliedTerm = head.term();
+            exceptions.onRestored(head.index());
             appliedIndex.setRelease(head.index());
         } catch (final Throwable e) {
             throw failed(
@@ -361,7 +374,7 @@ public final class ApplyAgent implements Agent {
      */
     @Override
     public int doWork() {
-        if (awaitingRestore) {
+        if (awaitingRestore || (failure == null && exceptions.isWaiting())) {
             return 0;
         }
         if (failure != null) {
@@ -374,7 +387,10 @@ public final class ApplyAgent implements Agent {
             }
             flushed = 1;
         }
-        return flushed + applyCommitted() + serveQueries() + eventSender.run(limit);
+        // After a confirmation, queries and snapshots get a turn before the next entry can put the state in doubt
+        // again.
+        final int applied = exceptions.takeConfirmation() ? 1 : applyCommitted();
+        return flushed + applied + (exceptions.isInDoubt() ? 0 : serveQueries() + eventSender.run(limit));
     }
 
     @Override
@@ -397,7 +413,10 @@ public final class ApplyAgent implements Agent {
         }
         final long untilIndex = Math.min(commitIndex.getAcquire(), hashes.nextIndex());
         limit.begin();
-        while (limit.isOpen() && reply.isSent() && (isInEntry || cursor.tryNext(untilIndex))) {
+        while (limit.isOpen()
+                && reply.isSent()
+                && !exceptions.isWaiting()
+                && (isInEntry || cursor.tryNext(untilIndex))) {
             if (!isInEntry && rights.mustWait(cursor)) {
                 cursor.seek(cursor.index());
                 break;
@@ -415,6 +434,7 @@ public final class ApplyAgent implements Agent {
 
     private void endBatch() {
         final long index = appliedIndex.getPlain();
+        calls.running().begin(ServiceCall.BATCH_END);
         try {
             stateMachine.onBatchEnd(index);
         } catch (final Throwable e) {
@@ -422,6 +442,8 @@ public final class ApplyAgent implements Agent {
                     "the state machine failed in onBatchEnd: appliedIndex=" + index,
                     "fix the cause, and start the node again",
                     e);
+        } finally {
+            calls.running().end();
         }
     }
 
@@ -464,6 +486,7 @@ public final class ApplyAgent implements Agent {
             }
             hasChanged |= sessionCalls.takeCalled();
             appliedTerm = cursor.term();
+            exceptions.onApplied(cursor.index());
             appliedIndex.setRelease(cursor.index());
         } catch (final Throwable e) {
             throw failed(FailedEntry.text(cursor), FailedEntry.advice(e), e);

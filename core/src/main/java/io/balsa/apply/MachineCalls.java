@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so the command
  *       fails on all nodes. The node must not stop, because then all nodes would stop, and they would stop again after each restart.
+ *       The node then checks that the command did fail on the others, see {@link ThrownExceptions}.
  *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. The node must not stop, because the
  *       client would then send the request to the next node, and stop that node, too.
  *   <li>If {@link #beginSnapshot} throws, there is no snapshot. The node must not stop, because then each node would stop at its next
@@ -44,11 +45,21 @@ final class MachineCalls {
 
     private final StateMachine stateMachine;
     private final UnsafeBuffer question = new UnsafeBuffer(0, 0);
+    private final ThrownExceptions exceptions = new ThrownExceptions();
+    private final RunningCall running = new RunningCall();
     private boolean isApplying;
     private long failedCount;
 
     MachineCalls(final StateMachine stateMachine) {
         this.stateMachine = stateMachine;
+    }
+
+    ThrownExceptions exceptions() {
+        return exceptions;
+    }
+
+    RunningCall running() {
+        return running;
     }
 
     /** Throws an exception if the state machine may not change timers or send events now. */
@@ -67,13 +78,17 @@ final class MachineCalls {
      *     nodes
      */
     ResponseStatus apply(final CommittedCommand command, final ResponseBuffer response) {
-        isApplying = true;
+        beginApplying(ServiceCall.APPLY);
         try {
             stateMachine.apply(command, response);
             return response.status();
         } catch (final Exception e) {
             if (isFaultOfThisNode(e)) {
                 throw e;
+            }
+            // A rejection is a normal result, unless another exception has caused it, such as that of a codec.
+            if (!(e instanceof CommandRejectedException) || e.getCause() != null) {
+                exceptions.add(e);
             }
             if (e instanceof CommandRejectedException) {
                 response.explain(String.valueOf(e.getMessage()));
@@ -82,23 +97,24 @@ final class MachineCalls {
                 onFailed("while applying a command, which counts as applied: index=" + command.index(), e);
             }
         } finally {
-            isApplying = false;
+            endApplying();
         }
         return ResponseStatus.QUERY_FAILED;
     }
 
     /** Calls {@link TimedStateMachine#onTimer}. The timer counts as expired even if that method throws. */
     void expire(final TimedStateMachine timed, final long timerId, final long expiryMs) {
-        isApplying = true;
+        beginApplying(ServiceCall.TIMER);
         try {
             timed.onTimer(timerId, expiryMs);
         } catch (final Exception e) {
             if (isFaultOfThisNode(e)) {
                 throw e;
             }
+            exceptions.add(e);
             onFailed("while handling a timer, which counts as expired: timerId=" + timerId, e);
         } finally {
-            isApplying = false;
+            endApplying();
         }
     }
 
@@ -109,7 +125,7 @@ final class MachineCalls {
      * @param end why the session has ended; null if the session was just opened
      */
     void session(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
-        isApplying = true;
+        beginApplying(ServiceCall.SESSION);
         try {
             if (end == null) {
                 machine.onSessionOpened(sessionId);
@@ -120,10 +136,21 @@ final class MachineCalls {
             if (isFaultOfThisNode(e)) {
                 throw e;
             }
+            exceptions.add(e);
             onFailed("when it was notified of a session: sessionId=" + sessionId, e);
         } finally {
-            isApplying = false;
+            endApplying();
         }
+    }
+
+    private void beginApplying(final ServiceCall kind) {
+        isApplying = true;
+        running.begin(kind);
+    }
+
+    private void endApplying() {
+        running.end();
+        isApplying = false;
     }
 
     /**
@@ -131,18 +158,22 @@ final class MachineCalls {
      */
     boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
         question.wrap(buffer, offset, length);
+        running.begin(ServiceCall.ADMISSION);
         try {
             return stateMachine.canTake(question, 0, length, pendingBytes);
         } catch (final Throwable e) {
             throwUnlessHarmless(e);
             onFailed("when it was asked to accept a command, which was therefore rejected", e);
             return false;
+        } finally {
+            running.end();
         }
     }
 
     /** Calls {@link StateMachine#beginSnapshot}. If this throws, returns a view that fails when it is written. */
     @Nullable
     StateSnapshot beginSnapshot() {
+        running.begin(ServiceCall.SNAPSHOT);
         try {
             return stateMachine.beginSnapshot();
         } catch (final Exception e) {
@@ -150,6 +181,8 @@ final class MachineCalls {
                 throw e;
             }
             return new FailedView(e);
+        } finally {
+            running.end();
         }
     }
 
@@ -164,6 +197,7 @@ final class MachineCalls {
      * response contains the reason.
      */
     ResponseStatus query(
+            final long connectionId,
             final String user,
             final DirectBuffer buffer,
             final int offset,
@@ -171,6 +205,7 @@ final class MachineCalls {
             final ResponseBuffer response,
             final long appliedIndex) {
         question.wrap(buffer, offset, length);
+        running.beginQuery(connectionId);
         try {
             stateMachine.query(user, question, 0, length, response);
             return response.status();
@@ -183,6 +218,7 @@ final class MachineCalls {
             response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
             return ResponseStatus.QUERY_FAILED;
         } finally {
+            running.endQuery();
             if (BorrowedViews.REVOKED) {
                 question.wrap(0, 0);
             }

@@ -25,6 +25,7 @@ final class PendingReply {
     private final DirectBuffer bytes;
     private final long gatewayId;
     private final int maxLength;
+    private final ThrownExceptions exceptions;
 
     private volatile boolean responding;
     private Kind kind = Kind.NONE;
@@ -36,7 +37,12 @@ final class PendingReply {
     private long correlationId;
     private int window;
 
-    PendingReply(final EgressRing egress, final DirectBuffer bytes, final long gatewayId) {
+    PendingReply(
+            final EgressRing egress,
+            final DirectBuffer bytes,
+            final long gatewayId,
+            final ThrownExceptions exceptions) {
+        this.exceptions = exceptions;
         this.egress = egress;
         this.bytes = bytes;
         this.gatewayId = gatewayId;
@@ -68,7 +74,10 @@ final class PendingReply {
         sequence = commandSequence;
         status = fits ? result : ResponseStatus.RESPONSE_TOO_LARGE;
         length = fits ? replyLength : 0;
-        flush();
+        // If only this node has failed, the client must get its reply from the next leader.
+        if (!exceptions.waitsAfterEntry()) {
+            flush();
+        }
     }
 
     /** Tells the client that its session is open. Stores the reply if the ring is full. */

@@ -128,8 +128,8 @@ final class QueryRunner {
             final int offset,
             final int length) {
         response.open(maxResponseLength);
-        final ResponseStatus status =
-                calls.query(users.ofConnection(connectionId), buffer, offset, length, response, appliedIndex);
+        final ResponseStatus status = calls.query(
+                connectionId, users.ofConnection(connectionId), buffer, offset, length, response, appliedIndex);
         response.seal();
         count.setRelease(count.getPlain() + 1);
         reply.request(connectionId, correlationId, status, response.sendLength());

@@ -120,12 +120,15 @@ public final class StateHashes {
     }
 
     private long tryHash(final long number) {
+        calls.running().begin(ServiceCall.HASH);
         try {
             final long quick = stateMachine.quickHash();
             return quick == NONE ? tryStateHash(number) : quick;
         } catch (final Throwable e) {
             calls.onHashFailed(e);
             return NONE;
+        } finally {
+            calls.running().end();
         }
     }
 

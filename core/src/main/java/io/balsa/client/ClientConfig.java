@@ -325,7 +325,7 @@ public final class ClientConfig {
 
         /**
          * Sets how long the client waits for a response after a ping. If no byte arrives in this time, the client tries another node.
-         * Default: 1 s.
+         * A node that runs a slow query of this client keeps sending bytes. Default: 1 s.
          */
         public Builder silenceTimeout(final Duration timeout) {
             silenceTimeout = timeout;

@@ -10,6 +10,9 @@ import java.util.function.IntPredicate;
  * <p>Threading: the node's duty cycle. {@code io.balsa.gateway.ClientGateway} implements the port for the network.
  */
 public interface ClientPort extends AutoCloseable {
+    /** Nonce of a Pong that says that a query of the client is still running. */
+    long BUSY_NONCE = Long.MIN_VALUE;
+
     /**
      * Returns the port for clients that run in the same process as the node.
      *
@@ -63,6 +66,13 @@ public interface ClientPort extends AutoCloseable {
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
         // If a port does not override this method, its settings must contain the addresses of all members.
     }
+
+    /**
+     * Tells a client that its query is still running, so that the client does not repeat it on another node.
+     *
+     * <p>Threading: another thread, while the duty cycle is inside that query.
+     */
+    default void tellBusy(final long connectionId) {}
 
     /** Returns the counters of the port. */
     GatewayCounters counters();

@@ -48,6 +48,9 @@ final class MemberConnection implements AutoCloseable {
         /** Called when the connection is lost or the node is no longer the leader. Requests sent to that node may be lost. */
         void onLost();
 
+        /** Called when the node reports that it is still running a query of this client. */
+        default void onBusy() {}
+
         /**
          * Receives a message that the connection does not handle itself.
          *
@@ -85,6 +88,7 @@ final class MemberConnection implements AutoCloseable {
     private final ClientWelcomeDecoder welcome = new ClientWelcomeDecoder();
     private final ClientRefusedDecoder refused = new ClientRefusedDecoder();
     private final LeaderChangeDecoder leaderChange = new LeaderChangeDecoder();
+    private final PongDecoder pong = new PongDecoder();
 
     private Phase phase = Phase.PAUSING;
     private long phaseEndsNs;
@@ -94,6 +98,10 @@ final class MemberConnection implements AutoCloseable {
     private long logOrigin;
     private boolean isFirstRelease;
     private boolean searching;
+    /** Whether the node has reported a running query, and has sent nothing else since then. */
+    private boolean isBusy;
+
+    private long busySinceNs;
     private long found;
     private long nowNs;
 
@@ -318,6 +326,15 @@ final class MemberConnection implements AutoCloseable {
         if (header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
             return false;
         }
+        if (header.templateId() == PongDecoder.TEMPLATE_ID
+                && header.blockLength() >= PongDecoder.BLOCK_LENGTH
+                && pong.wrap(buffer, offset, header.blockLength(), header.version())
+                                .nonce()
+                        == ClientPort.BUSY_NONCE) {
+            onBusy();
+            return true;
+        }
+        isBusy = false;
         return switch (header.templateId()) {
             case ClientWelcomeDecoder.TEMPLATE_ID ->
                 phase == Phase.GREETING && onWelcome(header, buffer, offset, length);
@@ -376,6 +393,16 @@ final class MemberConnection implements AutoCloseable {
                     nowNs);
         }
         return true;
+    }
+
+    /** Stays with a node that runs a slow query, until that query has timed out. The query may never end. */
+    private void onBusy() throws IOException {
+        busySinceNs = isBusy ? busySinceNs : nowNs;
+        isBusy = true;
+        if (nowNs - busySinceNs >= config.requestTimeoutNs()) {
+            throw new IOException("a query has blocked the node for longer than the request timeout");
+        }
+        listener.onBusy();
     }
 
     /** If the members have changed, the body of the Pong lists them. */

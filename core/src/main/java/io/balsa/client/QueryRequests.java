@@ -209,6 +209,11 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         askAgain(reader);
     }
 
+    @Override
+    public void onBusy() {
+        owedSinceNs = nowNs;
+    }
+
     /** Called when the connection to the leader is lost. Its unanswered queries are sent again. */
     void onLeaderLost() {
         askAgain(leader);

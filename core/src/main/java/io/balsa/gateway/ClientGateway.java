@@ -135,6 +135,21 @@ public final class ClientGateway implements ClientPort {
         return workCount;
     }
 
+    /** Also sends the answers that were ready before the query began. Their clients would otherwise repeat the requests. */
+    @Override
+    public void tellBusy(final long connectionId) {
+        drainEgress();
+        final GatewayConnection connection = connections.find(connectionId);
+        if (connection != null && connection.state() == GatewayConnection.State.OPEN) {
+            writer.pong(connection, BUSY_NONCE);
+            // Write even if the socket was full before: no thread runs the selector now.
+            if (connection.isConnected()) {
+                writer.flush(connection);
+            }
+        }
+        writer.flushAll();
+    }
+
     /** Returns the address that the gateway listens on. */
     public InetSocketAddress localAddress() {
         return acceptor.localAddress();

@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
@@ -78,6 +79,8 @@ public final class PeerDispatcher implements FrameHandler {
     private final StateHashDecoder stateHash = new StateHashDecoder();
     private final AnnouncementDecoder announcement = new AnnouncementDecoder();
     private final ZoneDecoder zone = new ZoneDecoder();
+    private final ExceptionCountDecoder exceptionCount = new ExceptionCountDecoder();
+    private @Nullable ExceptionCountHandler exceptionCounts;
 
     /**
      * Creates the dispatcher of a group.
@@ -130,6 +133,11 @@ public final class PeerDispatcher implements FrameHandler {
         this.counters = counters;
     }
 
+    /** Sets the receiver for counts of exceptions. Called before the first message. */
+    public void compareExceptions(final ExceptionCountHandler handler) {
+        exceptionCounts = handler;
+    }
+
     /** Makes this node a witness: it removes the payloads of entries before it stores them. Called before the first message. */
     public void storeNoPayloads() {
         appends.storeNoPayloads();
@@ -146,6 +154,9 @@ public final class PeerDispatcher implements FrameHandler {
         origins.onConnection(peerId);
         indexReports.onPeerConnected(peerId);
         stateHashes.onPeerConnected(peerId);
+        if (exceptionCounts != null) {
+            exceptionCounts.onPeerConnected(peerId);
+        }
         announcements.onPeerConnected(peerId);
     }
 
@@ -245,6 +256,7 @@ public final class PeerDispatcher implements FrameHandler {
             case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
+            case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;
             case SnapshotOfferDecoder.TEMPLATE_ID -> SnapshotOfferDecoder.BLOCK_LENGTH;
             case SnapshotPullDecoder.TEMPLATE_ID -> SnapshotPullDecoder.BLOCK_LENGTH;
@@ -283,6 +295,7 @@ public final class PeerDispatcher implements FrameHandler {
             case StateHashDecoder.TEMPLATE_ID -> onStateHash(from, buffer, block);
             case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(buffer, block);
             case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
+            case ExceptionCountDecoder.TEMPLATE_ID -> onExceptionCount(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
             case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block);
             case SnapshotPullDecoder.TEMPLATE_ID -> snapshots.onPull(from, buffer, block);
@@ -491,6 +504,21 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         stateHashes.onStateHash(from, commandVersion, index, hash);
+        return null;
+    }
+
+    private @Nullable String onExceptionCount(final int from, final DirectBuffer buffer, final int block) {
+        final ExceptionCountDecoder message = exceptionCount.wrap(buffer, block, ExceptionCountDecoder.BLOCK_LENGTH, 0);
+        final boolean isQuestion = message.question() != 0;
+        final long firstIndex = message.firstIndex();
+        final long lastIndex = message.lastIndex();
+        final long count = message.exceptions();
+        if (PeerMessage.isOutOfRange(firstIndex, lastIndex, count + 1) || firstIndex > lastIndex) {
+            return "number out of range";
+        }
+        if (exceptionCounts != null) {
+            exceptionCounts.onExceptionCount(from, isQuestion, firstIndex, lastIndex, count);
+        }
         return null;
     }
 

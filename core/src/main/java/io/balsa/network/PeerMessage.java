@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
+import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
@@ -78,6 +79,7 @@ public final class PeerMessage {
             case LogOriginDecoder.TEMPLATE_ID -> ProtocolVersions.LOG_ORIGINS;
             case StateHashDecoder.TEMPLATE_ID -> ProtocolVersions.STATE_HASHES;
             case AnnouncementDecoder.TEMPLATE_ID -> ProtocolVersions.ANNOUNCEMENTS;
+            case ExceptionCountDecoder.TEMPLATE_ID -> ProtocolVersions.EXCEPTION_COUNTS;
             case ZoneDecoder.TEMPLATE_ID -> ProtocolVersions.ZONES;
             default -> ProtocolVersions.FIRST;
         };

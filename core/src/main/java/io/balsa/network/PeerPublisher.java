@@ -2,6 +2,7 @@ package io.balsa.network;
 
 import io.balsa.codec.sbe.peer.AppendReplyEncoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
+import io.balsa.codec.sbe.peer.ExceptionCountEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyEncoder;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
@@ -36,6 +37,7 @@ public class PeerPublisher {
     /** Length of the longest head of a message, which is the head of an append request. */
     static final int MAX_HEAD_LENGTH = PeerMessage.BLOCK_OFFSET + AppendRequestEncoder.BLOCK_LENGTH;
 
+    private final Transport transport;
     private final LogStore log;
     private final int maxAppendBytes;
 
@@ -53,6 +55,7 @@ public class PeerPublisher {
     private final SnapshotRequestEncoder snapshotRequest = new SnapshotRequestEncoder();
     private final IndexReportEncoder indexReport = new IndexReportEncoder();
     private final StateHashEncoder stateHash = new StateHashEncoder();
+    private final ExceptionCountEncoder exceptionCount = new ExceptionCountEncoder();
     private final ZoneEncoder zone = new ZoneEncoder();
     private final WitnessEntries witnessEntries = new WitnessEntries();
 
@@ -69,6 +72,7 @@ public class PeerPublisher {
             throw new IllegalArgumentException(
                     "append size out of range: maxAppendBytes=" + maxAppendBytes + "; use at least 1");
         }
+        this.transport = transport;
         this.log = log;
         this.maxAppendBytes = maxAppendBytes;
         sender = new MessageSender(transport, groupId, MAX_HEAD_LENGTH);
@@ -300,6 +304,25 @@ public class PeerPublisher {
                 .index(index)
                 .hash(hash);
         return sender.send(peerId);
+    }
+
+    /** Sends a number of exceptions; see {@link ExceptionCountHandler#onExceptionCount}. If it is lost, the question is repeated. */
+    public void sendExceptionCount(
+            final int peerId, final boolean isQuestion, final long firstIndex, final long lastIndex, final long count) {
+        exceptionCount
+                .wrap(
+                        sender.begin(ExceptionCountEncoder.TEMPLATE_ID, ExceptionCountEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .question(isQuestion ? 1 : 0)
+                .firstIndex(firstIndex)
+                .lastIndex(lastIndex)
+                .exceptions(count);
+        sender.send(peerId);
+    }
+
+    /** Returns the protocol version that is used with a peer; see {@link Transport#version}. */
+    public int versionWith(final int peerId) {
+        return transport.version(peerId);
     }
 
     /** Asks a follower to start an election immediately; see {@link io.balsa.consensus.RaftOutput#sendTimeoutNow}. */

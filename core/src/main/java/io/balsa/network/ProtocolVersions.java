@@ -39,6 +39,13 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int ZONES = 6;
     /** From this version on, a leader recognizes witnesses, and follows the rules for changing a membership that has witnesses. */
     public static final int WITNESSES = 7;
+    /** From this version on, a node whose state machine has thrown an exception asks whether the others threw it too. */
+    public static final int EXCEPTION_COUNTS = 8;
+    /**
+     * State hashes are compared only from this version on. The JSON codec of older releases encodes the same state as other bytes, and
+     * services compute their hashes from these bytes.
+     */
+    public static final int COMPARABLE_HASHES = 8;
 
     /** The versions that this release supports. */
     public static final ProtocolVersions SPOKEN = new ProtocolVersions(FIRST, MessageHeaderDecoder.SCHEMA_VERSION);

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ServiceCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.ProtocolVersions;
@@ -124,7 +125,7 @@ final class LeadershipNotice {
     }
 
     /** A listener, and the leadership term that it was last notified of. */
-    private static final class Told {
+    private final class Told {
         private final LeadershipListener listener;
         private long term = NOT_LEADING;
 
@@ -146,10 +147,13 @@ final class LeadershipNotice {
         }
 
         private void call(final Runnable method) {
+            apply.runningCall().begin(ServiceCall.LISTENER);
             try {
                 method.run();
             } catch (final Throwable e) {
                 LOGGER.log(Level.ERROR, "a leadership listener threw an exception", e);
+            } finally {
+                apply.runningCall().end();
             }
         }
     }

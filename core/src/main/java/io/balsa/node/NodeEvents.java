@@ -134,6 +134,37 @@ final class NodeEvents {
                 differentIndex);
     }
 
+    static void exceptionsDiffer(
+            final int nodeId,
+            final int peerId,
+            final long firstIndex,
+            final long lastIndex,
+            final long count,
+            final long peerCount) {
+        log(
+                System.Logger.Level.ERROR,
+                "node {0} and node {1} have applied the same entries, but not with the same exceptions: first index={2},"
+                        + " last index={3}, exceptions on node {0}={4}, on node {1}={5}; their states differ. If neither"
+                        + " node stops, replace the one that differs from most others",
+                nodeId,
+                peerId,
+                firstIndex,
+                lastIndex,
+                count,
+                peerCount);
+    }
+
+    static void blocked(final int nodeId, final String verb, final String call, final long lengthMs) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} {1} blocked by its service: call={2}, ms={3}; a node does nothing else during such a call,"
+                        + " so keep it below 100 ms",
+                nodeId,
+                verb,
+                call,
+                lengthMs);
+    }
+
     static void statesEqualAgain(final int nodeId, final int peerId, final long index) {
         log(
                 System.Logger.Level.INFO,

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.Role;
 import io.balsa.log.LogSyncAgent;
@@ -11,6 +12,7 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
@@ -35,11 +37,13 @@ final class NodeMetrics {
             final LogSyncAgent sync,
             final ProgressTimes progress,
             final ClientTraffic traffic,
+            final BlockedCalls blocked,
             final NodeArchive archive,
             final LongSupplier freeDiskBytes) {
         final NodeMetrics metrics = new NodeMetrics();
         metrics.addCluster(status, counters);
         metrics.addRequests(apply, progress, traffic);
+        metrics.addService(apply, blocked);
         metrics.addStorage(status, sync, freeDiskBytes);
         metrics.addArchive(archive);
         metrics.addClients(clients);
@@ -116,6 +120,25 @@ final class NodeMetrics {
                 "Time from the commit of an entry until it is applied to the state machine, measured for one entry at a"
                         + " time. High values mean that the state machine is slow.",
                 progress.applyTimes());
+    }
+
+    private void addService(final ApplyAgent apply, final BlockedCalls blocked) {
+        counter(
+                "balsa_apply_exceptions_total",
+                "Exceptions that the state machine has thrown for commands, timers and sessions. A rejected command counts"
+                        + " only if another exception caused the rejection.",
+                apply.exceptions()::totalCount);
+        gauge(
+                "balsa_blocked_seconds",
+                "Time for which the running call to the service has blocked this node, 0 if less than 0.1 seconds.",
+                () -> blocked.blockedNs() / NS_PER_SECOND);
+        for (final ServiceCall kind : ServiceCall.values()) {
+            counter(
+                    "balsa_blocked_" + kind.name().toLowerCase(Locale.ROOT) + "_seconds_total",
+                    "Time for which calls of " + kind.methods()
+                            + " have blocked this node. Only calls of more than 0.1 seconds count.",
+                    () -> blocked.totalNs(kind) / NS_PER_SECOND);
+        }
     }
 
     private void addStorage(final NodeStatus status, final LogSyncAgent sync, final LongSupplier freeDiskBytes) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   /metrics   all metrics, for Prometheus
- *   /livez     status 200 while the node runs; otherwise the node needs a restart
- *   /readyz    status 200 while the node can serve clients: it knows a leader, and its state is up to date
+ *   /livez     status 200 while the node runs, and no call to its service hangs; otherwise the node needs a restart
+ *   /readyz    status 200 while the node can serve clients: it is not blocked, it knows a leader, and its state is up to date
  * </pre>
  *
  * <p>Threading: the thread of the port.
@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class NodePages {
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
+    /** A call to the service counts as hanging after this time, unless an election takes longer. */
+    private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeConfig config;
     private final NodeStatus status;
+    private final BlockedCalls blocked;
     private final Supplier<@Nullable Throwable> failure;
     private final List<Metric> metrics;
 
@@ -33,10 +36,12 @@ final class NodePages {
     NodePages(
             final NodeConfig config,
             final NodeStatus status,
+            final BlockedCalls blocked,
             final Supplier<@Nullable Throwable> failure,
             final List<Metric> metrics) {
         this.config = config;
         this.status = status;
+        this.blocked = blocked;
         this.failure = failure;
         this.metrics = metrics;
     }
@@ -51,14 +56,29 @@ final class NodePages {
 
     private HttpPage live() {
         final Throwable reason = failure.get();
-        return reason == null
-                ? HttpPage.plain(OK, "ok")
-                : HttpPage.plain(UNAVAILABLE, "the node has stopped: reason=" + reason);
+        if (reason != null) {
+            return HttpPage.plain(UNAVAILABLE, "the node has stopped: reason=" + reason);
+        }
+        final long blockedNs = blocked.blockedNs();
+        return blockedNs > Math.max(HANGING_NS, longestElectionNs())
+                ? blockedPage(blockedNs)
+                : HttpPage.plain(OK, "ok");
+    }
+
+    private HttpPage blockedPage(final long blockedNs) {
+        return HttpPage.plain(
+                UNAVAILABLE,
+                "the node is blocked by its service: call=" + blocked.kind().methods() + ", ms="
+                        + TimeUnit.NANOSECONDS.toMillis(blockedNs));
     }
 
     private HttpPage ready() {
         if (failure.get() != null) {
             return live();
+        }
+        final long blockedNs = blocked.blockedNs();
+        if (blockedNs > PartSettings.electionTimeoutNs(config)) {
+            return blockedPage(blockedNs);
         }
         if (status.leaderId() == 0) {
             return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.term());

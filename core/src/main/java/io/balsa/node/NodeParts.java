@@ -92,6 +92,7 @@ final class NodeParts implements AutoCloseable {
     private final StatusPublisher statusPublisher;
     private final LeadershipNotice leadership;
     private final ConsensusAgent consensusAgent;
+    private final BlockedCalls blockedCalls;
     private final List<Metric> metrics;
 
     private NodeParts(final Environment environment, final NodeConfig config, final StateMachine service) {
@@ -151,9 +152,10 @@ final class NodeParts implements AutoCloseable {
             final ClientTraffic traffic = traffic(ingress, requests, changes);
             leadership = new LeadershipNotice(config, raft, apply, transport);
             consensusAgent = dutyCycle(environment, traffic, requests, waitingReads, egress, versions);
+            blockedCalls = blockedCalls(environment);
             metrics = metrics(environment.disk(), traffic);
             closing(environment.openMonitoringPort(
-                    config, new NodePages(config, status, consensusAgent::stopReason, metrics).all()));
+                    config, new NodePages(config, status, blockedCalls, consensusAgent::stopReason, metrics).all()));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(opened);
             throw e;
@@ -218,6 +220,11 @@ final class NodeParts implements AutoCloseable {
     /** Returns the agent for all disk work except syncs. It also prepares the next log segment, unless a separate thread does that. */
     Agent diskAgent() {
         return diskAgent;
+    }
+
+    /** Returns the agent that looks for calls that block the duty cycle. */
+    Agent watchAgent() {
+        return blockedCalls;
     }
 
     ClientPort clientPort() {
@@ -322,6 +329,10 @@ final class NodeParts implements AutoCloseable {
         return new LeaderClock(environment::timeMs, raft, recovery.log(), transport, apply, versions, stateMachine);
     }
 
+    private BlockedCalls blockedCalls(final Environment environment) {
+        return new BlockedCalls(config.nodeId(), environment.clock(), apply.runningCall(), clientPort::tellBusy);
+    }
+
     private OriginSearch originSearch() {
         return new OriginSearch(config.nodeId(), raft, recovery.log(), origin, peerOrigins, hasOrigins());
     }
@@ -335,6 +346,7 @@ final class NodeParts implements AutoCloseable {
         final PeerDispatcher dispatcher = new PeerDispatcher(
                 raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, GROUP_ID, networkCounters);
         dispatcher.compareStamps(stamps);
+        dispatcher.compareExceptions(states.exceptions());
         if (isWitness()) {
             dispatcher.storeNoPayloads();
         }
@@ -405,6 +417,7 @@ final class NodeParts implements AutoCloseable {
                 syncAgent,
                 stageTimes.times(),
                 traffic,
+                blockedCalls,
                 archive,
                 disk.freeBytes(config.dataDirectory()));
     }

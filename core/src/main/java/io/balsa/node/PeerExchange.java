@@ -38,8 +38,9 @@ final class PeerExchange {
         this.addresses = addresses;
     }
 
-    /** Opens and closes connections, and sends the queued messages. */
+    /** Compares exceptions with the other members, opens and closes connections, and sends the queued messages. */
     int doWork(final long nowNs) {
+        states.exceptions().doWork();
         return transport.doWork(nowNs);
     }
 

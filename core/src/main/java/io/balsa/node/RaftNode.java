@@ -21,6 +21,7 @@ import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NoOpIdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private final @Nullable AgentRunner syncCycle;
     private final @Nullable AgentRunner segmentCycle;
     private final @Nullable AgentRunner snapshotCycle;
+    private final @Nullable AgentRunner watchCycle;
     private final @Nullable InvokedAgents invokedAgents;
     private final Object closeLock = new Object();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -87,6 +89,10 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
                 : null;
         snapshotCycle = ownDiskThreads
                 ? new AgentRunner(parts.snapshots().idleStrategy(), this::onSnapshotError, null, parts.diskAgent())
+                : null;
+        watchCycle = threaded
+                ? new AgentRunner(
+                        new SleepingMillisIdleStrategy(BlockedCalls.LOOK_MS), this::onError, null, parts.watchAgent())
                 : null;
         invokedAgents = threaded ? null : new InvokedAgents(parts, this::onError, this::onSnapshotError);
     }
@@ -393,6 +399,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             depart();
         }
         NodeThreads.stop(dutyCycle, NO_TIMEOUT);
+        NodeThreads.stop(watchCycle, NO_TIMEOUT);
         NodeThreads.stop(syncCycle, NO_TIMEOUT);
         NodeThreads.stop(segmentCycle, NO_TIMEOUT);
         NodeThreads.stop(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
@@ -405,6 +412,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         start(syncCycle, "balsa-sync-");
         start(segmentCycle, "balsa-segment-");
         start(snapshotCycle, "balsa-snapshot-");
+        start(watchCycle, "balsa-watch-");
         start(dutyCycle, "balsa-");
         if (invokedAgents != null) {
             invokedAgents.start();

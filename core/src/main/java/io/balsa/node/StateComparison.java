@@ -7,6 +7,7 @@ import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.consensus.Raft;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.network.StateHashHandler;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The logs of both nodes have the same origin (the random id of a log).
  *   <li>Both state machines report the same command version. Builds with different versions may compute different hashes.
+ *   <li>Both nodes use at least the protocol version {@link ProtocolVersions#COMPARABLE_HASHES}.
  *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
  * </ul>
+ *
+ * <p>The reports also include the differences that the {@link ExceptionComparison} finds.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for a report or a new peer.
  */
@@ -36,6 +40,7 @@ final class StateComparison implements StateHashHandler {
     private final ApplyAgent apply;
     private final StateHashes own;
     private final NodeCounters counters;
+    private final ExceptionComparison exceptions;
     /** All peers that have been connected at any time since this node started. */
     private Replica[] others = {};
 
@@ -74,6 +79,7 @@ final class StateComparison implements StateHashHandler {
         this.origins = origins;
         this.apply = apply;
         this.counters = counters;
+        exceptions = new ExceptionComparison(config, raft, origins, apply);
         own = apply.hashes();
         own.takeEvery(
                 config.get(NodeSetting.STATE_COMPARE_ENTRIES),
@@ -84,9 +90,15 @@ final class StateComparison implements StateHashHandler {
     /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
     void connect(final PeerPublisher newPublisher) {
         publisher = newPublisher;
+        exceptions.connect(newPublisher);
+    }
+
+    ExceptionComparison exceptions() {
+        return exceptions;
     }
 
     void tick() {
+        exceptions.tick();
         int different = 0;
         for (final Replica other : others) {
             tell(other);
@@ -101,9 +113,14 @@ final class StateComparison implements StateHashHandler {
         if (publisher != null
                 && index != 0
                 && index != other.toldIndex
+                && isComparable(other)
                 && publisher.sendStateHash(other.nodeId, own.commandVersion(), index, own.at(index))) {
             other.toldIndex = index;
         }
+    }
+
+    private boolean isComparable(final Replica other) {
+        return publisher != null && publisher.versionWith(other.nodeId) >= ProtocolVersions.COMPARABLE_HASHES;
     }
 
     private void compare(final Replica other) {
@@ -146,7 +163,11 @@ final class StateComparison implements StateHashHandler {
 
     /** Returns whether a current member has a different state. A removed node is ignored. */
     private boolean isDifferent(final Replica other) {
-        return other.differentIndex != 0 && raft.membership().contains(other.nodeId);
+        return differentIndexOf(other) != 0 && raft.membership().contains(other.nodeId);
+    }
+
+    private long differentIndexOf(final Replica other) {
+        return other.differentIndex != 0 ? other.differentIndex : exceptions.differentIndex(other.nodeId);
     }
 
     /**
@@ -159,9 +180,9 @@ final class StateComparison implements StateHashHandler {
         for (final Replica other : others) {
             if (isDifferent(other)) {
                 count++;
-                if (differentIndex == 0 || other.differentIndex < differentIndex) {
-                    equalIndex = other.equalIndex;
-                    differentIndex = other.differentIndex;
+                if (differentIndex == 0 || differentIndexOf(other) < differentIndex) {
+                    differentIndex = differentIndexOf(other);
+                    equalIndex = Math.min(other.equalIndex, differentIndex - 1);
                 }
             }
         }
@@ -187,7 +208,7 @@ final class StateComparison implements StateHashHandler {
     @Override
     public void onStateHash(final int from, final int commandVersion, final long index, final long hash) {
         final Replica other = other(from);
-        if (other != null && other.heardIndex == 0) {
+        if (other != null && other.heardIndex == 0 && isComparable(other)) {
             other.heardIndex = index;
             other.heardHash = hash;
             other.heardVersion = commandVersion;

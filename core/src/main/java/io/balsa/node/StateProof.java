@@ -77,7 +77,7 @@ final class StateProof {
      * @param maxAgeNs maximum age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
     boolean covers(final long maxAgeNs) {
-        if (apply.isAwaitingRestore()) {
+        if (apply.isAwaitingRestore() || apply.exceptions().isInDoubt()) {
             return false;
         }
         if (maxAgeNs == ReadMode.ANY_AGE) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The process or its container may have reached the limit of threads. */
 class ScarceThreadsTest {
     /** One thread each for syncs, segments, snapshots and the duty cycle. */
-    private static final int NODE_THREADS = 4;
+    private static final int NODE_THREADS = 5;
 
     @TempDir
     private Path directory;

@@ -7,6 +7,7 @@ import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.IngressRing;
+import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.SessionOpenPayload;
@@ -57,7 +58,7 @@ final class SteppedCluster implements AutoCloseable {
 
     private static final int COMMANDS = 12;
     private static final int BYTES_BETWEEN_REPLIES = 3_500;
-    /** Correlation id of the requests of operators. */
+    /** Correlation id of the requests of operators, and of queries. */
     private static final long CHANGE_ID = 2;
 
     private final Random random = new Random(7);
@@ -69,6 +70,7 @@ final class SteppedCluster implements AutoCloseable {
     private final @Nullable Port[] ports = new Port[SIZE];
     private final List<Long> sessions = new ArrayList<>();
     private long nowNs;
+    private boolean mayFail;
 
     SteppedCluster(final Consumer<NodeConfig.Builder> usual) {
         this.usual = usual;
@@ -92,8 +94,15 @@ final class SteppedCluster implements AutoCloseable {
         usual.accept(config);
         changes.accept(config);
         nodes[nodeId - 1] = SteppedNode.launch(new Surroundings(nodeId), config.build(), machine, (id, reason) -> {
-            throw new AssertionError("node stopped: nodeId=" + id, reason);
+            if (!mayFail) {
+                throw new AssertionError("node stopped: nodeId=" + id, reason);
+            }
         });
+    }
+
+    /** Lets nodes stop with an error without failing the test. */
+    void allowFailures() {
+        mayFail = true;
     }
 
     /** Returns the settings of a node without the changes of a test. */
@@ -214,6 +223,24 @@ final class SteppedCluster implements AutoCloseable {
                 .isTrue();
         await(() -> port.changeStatus != null);
         return Objects.requireNonNull(port.changeStatus);
+    }
+
+    /** Sends a query that accepts a state of any age to a node, and returns the status of the answer. */
+    ResponseStatus queryLocally(final int nodeId) {
+        final Port port = Objects.requireNonNull(ports[nodeId - 1]);
+        final UnsafeBuffer maxAge = new UnsafeBuffer(new byte[Long.BYTES]);
+        maxAge.putLong(0, ReadMode.ANY_AGE);
+        port.changeStatus = null;
+        assertThat(port.ingress.offerRelaxedQuery(1, CHANGE_ID, maxAge, 0, Long.BYTES))
+                .isTrue();
+        await(() -> port.changeStatus != null);
+        return Objects.requireNonNull(port.changeStatus);
+    }
+
+    /** Returns the last answer of a node to a command or to the opening of a session. */
+    @Nullable
+    String lastAnswer(final int nodeId) {
+        return Objects.requireNonNull(ports[nodeId - 1]).answer;
     }
 
     /** Waits until a node is leader. */

@@ -277,7 +277,9 @@ final class SnapshotKeeper {
                 && appliedIndex > newest
                 && !writer.isBusy()
                 // While the loader is busy, another thread is replacing the state.
-                && !loader.isBusy();
+                && !loader.isBusy()
+                // A snapshot would keep a wrong state beyond a restart, and pass it to other nodes.
+                && !apply.exceptions().isInDoubt();
     }
 
     private void take() {

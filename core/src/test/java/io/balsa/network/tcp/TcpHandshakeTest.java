@@ -166,7 +166,7 @@ class TcpHandshakeTest {
     @Test
     void shouldRejectANodeWithoutACommonVersionAndNameBoth() {
         final RawPeer peer = opened(RawPeer.connect(node1));
-        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(8, 9));
+        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(9, 10));
 
         peer.send(HandshakeMessages.withVersion(hello, 9));
         peer.awaitAnswer(node1);
@@ -174,7 +174,7 @@ class TcpHandshakeTest {
         assertThat(peer.isRefused()).isTrue();
         assertThat(peer.refusal())
                 .contains(
-                        "node 2 supports versions=8 to 9",
+                        "node 2 supports versions=9 to 10",
                         "node 1 supports versions=1 to " + ProtocolVersions.SPOKEN.newest(),
                         "without peer.version");
         TcpNode.await("the end of the connection", peer::isEnded, node1);
