@@ -7,5 +7,7 @@ enum Mishap {
     /** The state machine rejects the command with a reason, before it changes anything. */
     REJECTED,
     /** The state machine throws an exception after it has changed a register and written an answer. */
-    THROWN
+    THROWN,
+    /** Like {@link #THROWN}, but the exception is a rejection without a reason. The nodes do not wait to compare it. */
+    ABANDONED
 }

@@ -90,6 +90,9 @@ final class RegisterMachine implements StateMachine {
         if (mishap == Mishap.REJECTED) {
             throw new CommandRejectedException(reasonToReject(operationId));
         }
+        if (mishap == Mishap.ABANDONED) {
+            throw new CommandRejectedException("");
+        }
         if (mishap == Mishap.THROWN) {
             throw new IllegalStateException("this command is to fail: operation=" + operationId);
         }

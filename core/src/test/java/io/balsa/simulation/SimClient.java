@@ -258,7 +258,7 @@ final class SimClient implements ReplyHandler {
     }
 
     private Mishap mishapOf(final Operation operation) {
-        return settings.mayCommandsFail() ? load.mishap(operation.id()) : Mishap.NONE;
+        return settings.mishap(operation.id());
     }
 
     /** Reports a request or an answer to the trace. */
@@ -327,7 +327,7 @@ final class SimClient implements ReplyHandler {
         final Mishap mishap = mishapOf(operation);
         if (mishap == Mishap.REJECTED && reason.equals(RegisterMachine.reasonToReject(operation.id()))) {
             history.reject(operation);
-        } else if (mishap == Mishap.THROWN && reason.isEmpty()) {
+        } else if ((mishap == Mishap.THROWN || mishap == Mishap.ABANDONED) && reason.isEmpty()) {
             history.done(operation);
         } else {
             throw senseless(operation, ResponseStatus.QUERY_FAILED);

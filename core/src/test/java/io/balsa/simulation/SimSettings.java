@@ -98,6 +98,7 @@ final class SimSettings {
 
     private boolean hasListeners;
     private boolean hasReadModes;
+    private boolean hasExceptions;
     private @Nullable Priorities priorities;
     private boolean hasZones;
     private boolean hasWitnesses;
@@ -362,9 +363,15 @@ final class SimSettings {
         return mode == AGED ? TimeUnit.MILLISECONDS.toNanos(MOST_AGE_MS + 1) : 0;
     }
 
-    /** Returns whether commands may fail in the state machine. Nodes of the first release stop at such a command. */
-    boolean mayCommandsFail() {
-        return !isOld;
+    /** Some commands throw exceptions that the nodes compare. */
+    void throwExceptions() {
+        hasExceptions = true;
+    }
+
+    /** Returns how a command fails in the state machine. Nodes of the first release would stop at a failing command. */
+    Mishap mishap(final long operationId) {
+        final Mishap mishap = isOld ? Mishap.NONE : load.mishap(operationId);
+        return mishap == Mishap.THROWN && !hasExceptions ? Mishap.ABANDONED : mishap;
     }
 
     /**

@@ -79,6 +79,10 @@ final class Simulation {
         if (plan.readsInAllModes()) {
             cluster.readInAllModes();
         }
+        // Nodes wait for each other after an exception. In most runs, they must be free to drift apart.
+        if (plan.readsInAllModes() || seed % 10 == 0) {
+            cluster.settings().throwExceptions();
+        }
         if (plan.hasListeners()) {
             cluster.addListeners();
         }
