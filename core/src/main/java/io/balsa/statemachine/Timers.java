@@ -9,7 +9,8 @@ package io.balsa.statemachine;
  * The clock of the cluster then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
  * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired timer, or the start or
- * end of a session. During a query, it may also call {@link #timeMs}, {@link #count} and {@link #expiryMs}, but no other method.
+ * end of a session. During a query or {@link StateMachine#canTake}, it may also call {@link #timeMs}, {@link #count} and
+ * {@link #expiryMs}, but no other method.
  */
 public interface Timers {
     /** Value of {@link #expiryMs} if there is no such timer. */
