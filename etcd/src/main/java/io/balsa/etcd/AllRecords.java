@@ -26,7 +26,7 @@ final class AllRecords {
     AllRecords(final StoreAccess store, final long revision) {
         this.store = store;
         requestedRevision = revision;
-        read = new KvPagedRead(KvRead.of(KvRange.all()).revision(revision)).evenIfCompacted();
+        read = new KvPagedRead(KvRead.of(KvRange.all()).revision(revision));
     }
 
     /**
@@ -46,6 +46,8 @@ final class AllRecords {
             }
             read.onResponse(store.query(query, ReadMode.LOCAL).join());
             page.addAll(read.takeRecords());
+            // Not for the first query: a revision that was compacted before the start must be rejected.
+            read.evenIfCompacted();
         }
         return page.remove();
     }

@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
@@ -8,8 +9,10 @@ import io.balsa.client.FreePorts;
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
 import io.balsa.etcd.bolt.ScratchFile;
+import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvPut;
+import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvTxn;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -25,6 +28,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +98,17 @@ final class SnapshotTest {
         }
     }
 
+    @Test
+    void shouldUseTheNextFolderWhenOneIsNotWritable() throws Exception {
+        final Path missing = folder.resolve("missing");
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                ScratchFile file = DatabaseExport.write(store, List.of(missing, folder), 0)) {
+            assertThat(file.length()).isPositive();
+            assertThatThrownBy(() -> DatabaseExport.write(store, List.of(missing), 0)).hasMessageContainingAll(missing.toString(), "java.io.tmpdir");
+        }
+    }
+
     /** Without the lease, etcd would keep the key forever. */
     @Test
     void shouldExportTheLeaseOfAKeyWhenItEndsDuringTheExport() throws Exception {
@@ -105,7 +121,13 @@ final class SnapshotTest {
                             .toCommand())
                     .get();
 
-            try (ScratchFile file = DatabaseExport.write(new EndsTheLease(store), List.of(folder), 0)) {
+            final StoreAccess endsTheLease = new Disturbed(store, query -> {
+                if (Arrays.equals(query, KvLeaseLayout.leases(0))) {
+                    store.command(KvLeaseLayout.revoke(LEASE_ID)).join();
+                }
+            });
+
+            try (ScratchFile file = DatabaseExport.write(endsTheLease, List.of(folder), 0)) {
                 // Only the key of a lease has its id as eight bytes. A record has it as a varint.
                 assertThat(file.read(0, (int) file.length()))
                         .asHexString()
@@ -114,8 +136,41 @@ final class SnapshotTest {
         }
     }
 
-    /** Ends the lease just before the leases are read. */
-    private record EndsTheLease(StoreAccess store) implements StoreAccess {
+    /** Another client replaces a value and compacts between the queries. These changes exceed the lag that a watch may have. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldReadOneRevisionWhenItIsCompactedMeanwhile() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                StoreScans scans = new StoreScans(new HistoryHolds(node.store()))) {
+            store.keepHistory();
+            for (int i = 0; i < 20; i++) {
+                putAndCompact(store, i);
+            }
+            final ContentHash undisturbed = ContentHash.of(store, 0);
+            final AtomicInteger queries = new AtomicInteger();
+            final StoreAccess disturbed = new Disturbed(store, query -> {
+                if (queries.getAndIncrement() > 0) {
+                    putAndCompact(store, 19);
+                }
+            });
+
+            final CompletableFuture<ContentHash> hash = new CompletableFuture<>();
+            scans.start(CompletableFuture.completedFuture(true), hash, () -> hash.complete(ContentHash.of(disturbed, 0)));
+
+            assertThat(hash.get()).isEqualTo(undisturbed);
+            assertThat(queries).hasValueGreaterThan(12);
+            assertThatThrownBy(() -> ContentHash.of(store, node.store().revision() - 2)).hasMessageContaining("compacted");
+        }
+    }
+
+    private static void putAndCompact(final StoreAccess store, final int key) {
+        final KvTxn put = KvTxn.create().then(KvPut.of(new byte[] {(byte) key}, new byte[1_000_000]));
+        store.command(KvHistory.compact(KvResponses.revision(store.command(put.toCommand()).join()))).join();
+    }
+
+    /** Runs an action before each query. */
+    private record Disturbed(StoreAccess store, Consumer<byte[]> action) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {
             return store.command(command);
@@ -123,9 +178,8 @@ final class SnapshotTest {
 
         @Override
         public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-            return Arrays.equals(query, KvLeaseLayout.leases(0))
-                    ? store.command(KvLeaseLayout.revoke(LEASE_ID)).thenCompose(done -> store.query(query, mode))
-                    : store.query(query, mode);
+            action.accept(query);
+            return store.query(query, mode);
         }
     }
 
