@@ -45,6 +45,12 @@ public final class OwnerOnly {
         return Channels.newOutputStream(open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
+    /** Returns whether this user may not enter a directory, or one of its parents. All files in it then seem to be missing. */
+    public static boolean isClosed(final Path directory) {
+        final Path parent = directory.toAbsolutePath().getParent();
+        return Files.isDirectory(directory) ? !Files.isExecutable(directory) : parent != null && isClosed(parent);
+    }
+
     private static FileAttribute<?>[] mode(final Path path, final String permissions) {
         if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return new FileAttribute<?>[0];

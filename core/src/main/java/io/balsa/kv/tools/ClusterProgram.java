@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -307,6 +308,9 @@ public final class ClusterProgram {
     }
 
     private static ClusterException noCluster(final Path place) {
+        if (OwnerOnly.isClosed(place)) {
+            return new ClusterException("permission denied: dir=" + place + "; run this command as the user who started the cluster");
+        }
         return new ClusterException("no cluster here: dir=" + place
                 + "; start one with: cluster start, or name a running one with --dir or --at");
     }

@@ -6,6 +6,7 @@ import io.balsa.backup.ArchiveBackup;
 import io.balsa.backup.LogHistory;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.OwnerOnly;
 import io.balsa.disk.StorageException;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.LogConfig;
@@ -252,6 +253,9 @@ public final class LogProgram {
         final Path path = directory.toAbsolutePath().normalize();
         if (isDataDirectory(path)) {
             return path;
+        }
+        if (OwnerOnly.isClosed(path)) {
+            throw new IllegalArgumentException("permission denied: dir=" + path + "; run this command as the user of the node");
         }
         final Path below = path.resolve("data");
         throw new IllegalArgumentException("not the data directory of a node: dir=" + path + "; "
