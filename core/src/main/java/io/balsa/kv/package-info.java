@@ -11,6 +11,7 @@
  *     KvReads        reads of ranges, also at earlier revisions; a long read is deferred, and continues in slices
  *     KvChangeFeed   changes since a revision
  *     KvAccess       users, their tokens, and what their roles permit (KvRights)
+ *       KvPermits    the rights that each operation needs; KvTokens, KvCallers and KvDenials tell known clients from unknown ones
  *     KvAlarms       alarms that clients have raised
  *     store/         the off-heap trees and the history; history/ has the limits that clients set
  *     KvRequest*     layout, encoder and validated view of requests

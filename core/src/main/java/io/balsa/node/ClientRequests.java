@@ -21,11 +21,11 @@ import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotRequests;
+import io.balsa.statemachine.GuardedStateMachine;
 import io.balsa.statemachine.GuardedStateMachine.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,8 @@ final class ClientRequests implements IngressHandler {
     private final CommandOrder order = new CommandOrder();
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
-    private final ExpandableArrayBuffer substitute = new ExpandableArrayBuffer();
+    private final UnsafeBuffer substitute =
+            new UnsafeBuffer(new byte[CommandFrame.ENTRY_HEAD_LENGTH + GuardedStateMachine.MAX_SUBSTITUTE_LENGTH]);
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
     private @Nullable UnsafeBuffer whyNoReads;

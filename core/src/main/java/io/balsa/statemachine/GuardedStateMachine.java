@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread. No method may change the state. Ownership: buffers are borrowed until the method returns.
  */
 public interface GuardedStateMachine extends StateMachine {
+    /** Maximum length of {@link Denial#substitute} in bytes. */
+    int MAX_SUBSTITUTE_LENGTH = 16;
+
     /**
      * The refusal of a command. The node does not change the buffers.
      *

@@ -67,6 +67,29 @@ class KvLockTest {
         }
     }
 
+    @Test
+    void shouldWaitForALockWhenTheUserMayNotTurnTheHistoryOn() throws Exception {
+        final ExecutorService thread = Executors.newSingleThreadExecutor();
+        try (InProcessNodes nodes = new InProcessNodes(folder, 9, 1);
+                KvClient client = nodes.connect()) {
+            Spin.until(() -> knowsLeases(client));
+            client.users().change(none -> KvSecrecyTest.RIGHTS);
+            final KvClient ann = client.login("ann", "pw");
+            final KvLock first = Objects.requireNonNull(ann.lock("b", new byte[0], TTL, LONG));
+            assertThat(ann.lock("b", new byte[0], TTL, Duration.ZERO)).isNull();
+
+            final Future<KvLock> waiting = thread.submit(() -> ann.lock("b", new byte[0], TTL, LONG));
+            Spin.until(() -> ann.state().keyCount() == 2);
+            first.close();
+
+            try (KvLock second = waiting.get()) {
+                assertThat(second.token()).isGreaterThan(first.token());
+            }
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
     /** A node that is behind does not know the key of the holder yet. */
     @Test
     void shouldNotGiveALockTwiceWhenAClientReadsOldState() throws Exception {

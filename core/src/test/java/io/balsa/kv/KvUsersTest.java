@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
@@ -16,6 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KvUsersTest {
     private static final byte[] VALUE = "value".getBytes(UTF_8);
@@ -211,6 +214,112 @@ class KvUsersTest {
 
         admin.transact(KvTxn.create().then(KvDelete.of(KvRange.key(firstAfterRange))));
         ann.revokeLease(leaseId);
+    }
+
+    @Thorough
+    @Test
+    void shouldProtectHistoryAndForeignLeasesOnlyWhenStrict() throws IOException {
+        final KvClient ann = withoutUser.login("ann", "secret");
+        final KvClient admin = withoutUser.login("admin", "strong");
+        final long own = ann.grantLease(Duration.ofMinutes(1)).id();
+        final long empty = admin.grantLease(Duration.ofMinutes(1)).id();
+        final long foreign = admin.grantLease(Duration.ofMinutes(1)).id();
+        final long shared = admin.grantLease(Duration.ofMinutes(1)).id();
+        admin.limitHistory(HistoryLimits.RECENT);
+        admin.transact(KvTxn.create()
+                .then(
+                        KvPut.of(bytes("config"), VALUE).lease(foreign),
+                        KvPut.of(bytes("app/1"), VALUE).lease(shared)));
+        final List<Runnable> requests = List.of(
+                () -> ann.compact(2),
+                ann::leases,
+                () -> KvResponses.revision(
+                        command(KvLogin.asUser(token("ann", "secret"), KvLeaseLayout.renew(own, foreign)))),
+                () -> ann.renewLease(empty),
+                () -> ann.transact(
+                        KvTxn.create().then(KvPut.of(bytes("app/2"), VALUE).lease(empty))),
+                () -> ann.revokeLease(empty));
+
+        admin.users().setStrict(true);
+        admin.users().putRole("other");
+        reloadFromSnapshot();
+
+        requests.forEach(request -> denied(request::run));
+        denied(() -> ann.users().setStrict(false));
+        assertThat(List.of(own, shared)).allMatch(ann::renewLease);
+        admin.users().setStrict(false);
+        requests.forEach(Runnable::run);
+    }
+
+    /** Older releases do not extend tokens, and all replicas must agree. */
+    @Thorough
+    @ParameterizedTest
+    @CsvSource({"5, INVALID_TOKEN", "6, OK"})
+    void shouldKeepATokenThatIsInUse(final int version, final KvStatus expected) throws IOException {
+        kv.raiseVersion(version);
+        final byte[] used = token("ann", "secret");
+        final byte[] idle = token("ann", "secret");
+        kv.timers.jump(kv.machine, KvTokens.LIFETIME_MS - 1);
+        command(KvLogin.asUser(used, KvLeaseLayout.renew()));
+        reloadFromSnapshot();
+
+        kv.timers.jump(kv.machine, 1);
+
+        assertThat(statusOf(used)).isEqualTo(expected);
+        assertThat(statusOf(idle)).isEqualTo(KvStatus.INVALID_TOKEN);
+        assertThat(kv.timers.count()).as("timers that move the clock").isEqualTo(version - 5);
+    }
+
+    @Thorough
+    @Test
+    void shouldEndTheLeastRecentlyUsedTokenWhenTheTableIsFull() {
+        final byte[] used = token("ann", "secret");
+        kv.timers.jump(kv.machine, 1000);
+        final byte[] idle = token("ann", "secret");
+        kv.timers.jump(kv.machine, 1000);
+        command(KvLogin.asUser(used, KvLeaseLayout.renew()));
+
+        KvLogin.token(
+                login -> {
+                    for (int i = 1; i < KvTokens.MOST; i++) {
+                        new UnsafeBuffer(login).putInt(KvRequestLayout.HEADER_LENGTH, i);
+                        command(login);
+                    }
+                    return kv.responseBytes();
+                },
+                this::query,
+                "ann",
+                "secret");
+
+        assertThat(statusOf(used)).isEqualTo(KvStatus.OK);
+        assertThat(statusOf(idle)).isEqualTo(KvStatus.INVALID_TOKEN);
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepLoginsWhenTheSamePasswordIsSetAgain() {
+        final byte[] token = token("ann", "secret");
+
+        withoutUser.login("admin", "strong").users().putUser("ann", "secret");
+
+        assertThat(statusOf(token)).isEqualTo(KvStatus.OK);
+    }
+
+    private byte[] token(final String name, final String password) {
+        return KvLogin.token(this::command, this::query, name, password);
+    }
+
+    private KvStatus statusOf(final byte[] token) {
+        final byte[] query = KvLogin.asUser(token, KvState.toQuery());
+        return kv.query(new UnsafeBuffer(query), 0, query.length);
+    }
+
+    private void reloadFromSnapshot() throws IOException {
+        final MemorySnapshot bytes = new MemorySnapshot();
+        try (StateSnapshot snapshot = kv.machine.beginSnapshot()) {
+            assertThat(snapshot.write(bytes)).isFalse();
+        }
+        kv.machine.loadSnapshot(bytes.source());
     }
 
     @Test

@@ -304,16 +304,34 @@ final class SteppedCluster implements AutoCloseable {
         return ask(port -> offer(port, sessionId, sequence));
     }
 
+    /** Sends a command on a connection to the leader, and returns a digest of the answer. */
+    String command(final long connectionId, final long sessionId, final int sequence, final byte[] command) {
+        return ask(port -> offer(port, connectionId, sessionId, sequence, command));
+    }
+
+    /** Sends a command to a node without waiting for the answer. */
+    void send(final int nodeId, final long sessionId, final int sequence, final byte[] command) {
+        assertThat(offer(Objects.requireNonNull(ports[nodeId - 1]), 1, sessionId, sequence, command))
+                .isTrue();
+    }
+
     private static boolean offer(final Port port, final long sessionId, final int sequence) {
-        final UnsafeBuffer entry = new UnsafeBuffer(new byte[256]);
+        final byte[] command = new byte[Integer.BYTES];
+        new UnsafeBuffer(command).putInt(0, BYTES_BETWEEN_REPLIES * sequence);
+        return offer(port, 1, sessionId, sequence, command);
+    }
+
+    private static boolean offer(
+            final Port port, final long connectionId, final long sessionId, final int sequence, final byte[] command) {
+        final UnsafeBuffer entry = new UnsafeBuffer(new byte[256 + command.length]);
         final int headLength = new CommandEntryEncoder()
                 .wrapAndApplyHeader(entry, 0, new MessageHeaderEncoder())
                 .sessionId(sessionId)
                 .sequence(sequence)
                 .ackedSequence(0)
                 .limit();
-        entry.putInt(headLength, BYTES_BETWEEN_REPLIES * sequence);
-        return port.ingress.offerCommand(1, entry, 0, headLength + Integer.BYTES);
+        entry.putBytes(headLength, command);
+        return port.ingress.offerCommand(connectionId, entry, 0, headLength + command.length);
     }
 
     private interface Request {

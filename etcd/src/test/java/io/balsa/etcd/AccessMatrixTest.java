@@ -37,8 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class AccessMatrixTest {
     private static final Pattern REFUSED = Pattern.compile("user name is empty|invalid auth token|permission denied"
             + "|^(USER_REQUIRED|INVALID_TOKEN|PERMISSION_DENIED|MALFORMED)$|needs a user with the role root");
-    private static final Pattern UNAVAILABLE = Pattern.compile("DEADLINE_EXCEEDED|UNAVAILABLE|code\":14"
-            + "|NoLeaderException|StateTooOldException|IndeterminateOutcomeException|does not know the current rights");
+    private static final Pattern UNAVAILABLE = Pattern.compile(
+            "DEADLINE_EXCEEDED|UNAVAILABLE|code\":14"
+                    + "|NOT_LEADER|no answer|NoLeaderException|StateTooOldException|IndeterminateOutcomeException|does not know the current rights");
     private static final Duration PATIENT = Duration.ofSeconds(30);
 
     private final List<Caller> callers = new ArrayList<>();

@@ -129,11 +129,11 @@ final class AccessProbe implements AutoCloseable {
                 token, probe -> probe.readSnapshot(node.node().status().snapshotIndex(), 0, timeout));
     }
 
-    /** Requests a change with an invalid node id, so that even a permitted request adds no member. */
+    /** Requests a change that leaves the members as they are, even if it is permitted. */
     String change(final ClusterOperation operation, final byte @Nullable [] token) {
         final ClientConfig config =
                 config().credentials(token == null ? new byte[0] : token).build();
-        return textOf(() -> ClusterChange.send(config, operation, -1));
+        return textOf(() -> ClusterChange.send(config, operation, operation == ClusterOperation.REMOVE ? 9 : 1));
     }
 
     private String administer(final byte @Nullable [] token, final Consumer<StatusProbe> request) {

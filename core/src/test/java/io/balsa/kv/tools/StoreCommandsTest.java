@@ -69,7 +69,7 @@ class StoreCommandsTest {
             run("lease", "end", lease);
             assertThat(run("get", "mine")).startsWith("1 ");
 
-            assertThat(run("users", "enable"))
+            assertThat(run("users", "enable", "--strict"))
                     .startsWith("1 cluster users enable: this would leave no user who can change the rights")
                     .hasLineCount(1);
             assertThat(run("users", "put", "admin", "--password", "", "--role", "root"))
@@ -84,6 +84,12 @@ class StoreCommandsTest {
                     .startsWith("1 ")
                     .endsWith("log in first, or add --user NAME:PASSWORD to the command\n");
             assertThat(run("put", "app/1", "value", "--user", "ann:secret")).startsWith("0 OK");
+            assertThat(run("lease", "--user", "ann:secret")).startsWith("0 ");
+            run("users", "enable", "--strict", "--user", "admin:strong");
+            assertThat(run("lease", "--user", "ann:secret")).contains("the user may not do this");
+            assertThat(run("users", "--user", "admin:strong")).contains("the policy is strict");
+            run("users", "strict", "--off", "--user", "admin:strong");
+            assertThat(run("lease", "--user", "ann:secret")).startsWith("0 ");
             assertThat(run("put", "other", "value", "--user", "ann:secret")).startsWith("1 ");
             assertThat(run("lead", "1")).startsWith("1 cluster lead: administration needs a user with the role root");
             assertThat(run("lead", "1", "--user", "ann:secret"))

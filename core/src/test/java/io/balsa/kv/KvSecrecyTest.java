@@ -1,0 +1,183 @@
+package io.balsa.kv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.history.HistoryLimits;
+import io.balsa.testing.Seeds;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Two stores that differ only in values that a user may not read must give that user the same answers, byte for byte. */
+final class KvSecrecyTest {
+    private static final byte[] SALT = new byte[KvPassword.SALT_LENGTH];
+    /** The data of the password "pw", with one round of hashing. */
+    static final KvPassword QUICK = new KvPassword(SALT, 1, KvPassword.hash(KvPassword.key("pw", SALT, 1)));
+    /** The user ann may read and write the keys that begin with "b", and may only write those that begin with "c". */
+    static final KvRights RIGHTS = new KvRights(
+            true,
+            Map.of(
+                    "root",
+                    new KvRights.User(QUICK, List.of(KvRights.ROOT)),
+                    "ann",
+                    new KvRights.User(QUICK, List.of("narrow"))),
+            Map.of(
+                    "narrow",
+                    List.of(
+                            new KvRights.Permission(KvRange.prefix("b"), true, true),
+                            new KvRights.Permission(KvRange.prefix("c"), false, true))));
+
+    private final Random random = new Random();
+
+    @Test
+    void shouldGiveTheSameAnswersWhenOnlyForeignValuesDiffer() {
+        Seeds.forEach(KvSecrecyTest.class, 20, seed -> {
+            random.setSeed(seed);
+            try (KvHarness first = new KvHarness();
+                    KvHarness second = new KvHarness()) {
+                compare(new Store(first), new Store(second));
+            }
+        });
+    }
+
+    private void compare(final Store first, final Store second) {
+        int served = 0;
+        for (int step = 0; step < 2000; step++) {
+            if (step % 10 == 0) {
+                final byte[] foreign = key("acd");
+                first.root.put(foreign, value());
+                second.root.put(foreign, value());
+            }
+            final boolean isQuery = random.nextBoolean();
+            final byte[] request = isQuery ? query() : command();
+            final byte[] answer = first.ask(request, isQuery);
+            assertThat(second.ask(request, isQuery))
+                    .as(() -> KvText.request(new UnsafeBuffer(request), 0, request.length))
+                    .isEqualTo(answer);
+            served += KvResponseLayout.status(new UnsafeBuffer(answer), 0) == KvStatus.OK.code() ? 1 : 0;
+        }
+        assertThat(served).isGreaterThan(500);
+    }
+
+    private byte[] query() {
+        return switch (random.nextInt(8)) {
+            case 0 -> KvState.toQuery();
+            case 1 -> plain(KvRequestLayout.GET, key(), new byte[0]);
+            case 2 -> plain(KvRequestLayout.SCAN, Arrays.copyOf(key(), random.nextInt(2)), key());
+            case 3 -> KvChanges.toQuery(range(), random.nextInt(50), 0, random.nextBoolean());
+            case 4 ->
+                KvTxn.create().when(condition()).then(read()).orElse(read()).toQuery();
+            default -> read().toQuery();
+        };
+    }
+
+    private byte[] command() {
+        if (random.nextBoolean()) {
+            return transaction().toCommand();
+        }
+        final int operation = random.nextInt(KvRequestLayout.PUT, KvRequestLayout.DELETE_IF_VALUE + 1);
+        return plain(operation, key(), random.nextBoolean() ? value() : new byte[0]);
+    }
+
+    private KvTxn transaction() {
+        return KvTxn.create().when(condition()).then(operation()).orElse(operation());
+    }
+
+    private KvCompare condition() {
+        return KvCompare.value(range(), pick(KvCompare.Relation.values()), value());
+    }
+
+    private KvOperation operation() {
+        return switch (random.nextInt(8)) {
+            case 0 -> transaction();
+            case 1 -> KvDelete.of(range());
+            case 2 -> KvDelete.of(range()).withPrevious();
+            case 3 -> KvPut.of(key(), value()).withPrevious();
+            case 4 -> KvPut.keepingValue(key());
+            case 5 -> KvPut.of(key(), value());
+            default -> read();
+        };
+    }
+
+    private KvRead read() {
+        final KvRead read = KvRead.of(range())
+                .sortedBy(pick(KvSort.values()), random.nextBoolean())
+                .limit(random.nextInt(3))
+                .revision(random.nextBoolean() ? 0 : random.nextInt(50));
+        return random.nextBoolean() ? read.after(key("abcd")) : read;
+    }
+
+    private KvRange range() {
+        return switch (random.nextInt(8)) {
+            case 0, 1 -> KvRange.key(key());
+            case 2, 3 -> KvRange.between(key(), key());
+            case 4 -> KvRange.from(key());
+            default -> KvRange.prefix("b");
+        };
+    }
+
+    private byte[] key() {
+        return key("abbbbbbccd");
+    }
+
+    private byte[] key(final String letters) {
+        return new byte[] {(byte) letters.charAt(random.nextInt(letters.length())), (byte) ('0' + random.nextInt(4))};
+    }
+
+    private byte[] value() {
+        return Integer.toString(random.nextInt(3)).repeat(random.nextInt(3) * 9).getBytes(UTF_8);
+    }
+
+    private <T> T pick(final T[] choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private static byte[] plain(final int operation, final byte[] key, final byte[] value) {
+        final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + key.length + value.length];
+        KvRequestEncoder.encode(
+                new UnsafeBuffer(request),
+                0,
+                operation,
+                0,
+                new UnsafeBuffer(key),
+                0,
+                key.length,
+                new UnsafeBuffer(value),
+                0,
+                value.length);
+        return request;
+    }
+
+    private static final class Store {
+        private final KvHarness kv;
+        private final KvClient root;
+        private final byte[] token;
+
+        Store(final KvHarness kv) {
+            this.kv = kv;
+            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+            final KvClient client = KvHistoryTest.clientOf(kv);
+            client.limitHistory(HistoryLimits.EVERYTHING);
+            client.users().change(none -> RIGHTS);
+            root = client.login("root", "pw");
+            token = KvLogin.token(command -> send(command, false), query -> send(query, true), "ann", "pw");
+        }
+
+        byte[] ask(final byte[] request, final boolean isQuery) {
+            return send(KvLogin.asUser(token, request), isQuery);
+        }
+
+        private byte[] send(final byte[] request, final boolean isQuery) {
+            if (isQuery) {
+                kv.query(new UnsafeBuffer(request), 0, request.length);
+            } else {
+                kv.apply(request);
+            }
+            return kv.responseBytes();
+        }
+    }
+}
