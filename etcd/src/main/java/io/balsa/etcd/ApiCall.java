@@ -44,6 +44,14 @@ interface ApiCall<A> {
     /** Stops counting bytes of {@link #holdRequests}. The end of the call does that, too. */
     default void releaseRequests(final int bytes) {}
 
+    /** Counts memory that a stream keeps for a long time, such as a watch. Returns false if there is none. */
+    default boolean tryKeep(final int bytes) {
+        return true;
+    }
+
+    /** Stops counting bytes of {@link #tryKeep}. The listener must also do that when the call ends. */
+    default void releaseKept(final int bytes) {}
+
     /** Sends an answer. Ignored after the end of the call. */
     void send(A answer);
 

@@ -76,7 +76,8 @@ final class ApiServer implements AutoCloseable {
         memory = new MessageMemory(roomBytes);
         grpc = new GrpcServer(maxMessageBytes, memory, new GrpcCalls(methods)::start);
         final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
-        final Supplier<HttpDetector> detectors = () -> new HttpDetector(grpc::serve, channel -> HttpCalls.serve(channel, maxMessageBytes, memory, methodsByPath, pages));
+        final Supplier<HttpDetector> detectors = () -> new HttpDetector(
+                grpc::serve, channel -> HttpCalls.serve(channel, maxMessageBytes, memory, methodsByPath, pages));
         final ChannelFuture bound = new ServerBootstrap()
                 .group(workers)
                 .channel(NioServerSocketChannel.class)

@@ -10,10 +10,12 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -28,6 +30,7 @@ public final class EtcdGateway implements KvGateway {
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
+    private static final int MAX_WAITING_CHANGES = 1024;
 
     /** Creates the gateway; it does nothing until it is started. */
     public EtcdGateway() {}
@@ -61,8 +64,16 @@ public final class EtcdGateway implements KvGateway {
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
         /** Runs blocking tasks: changes of members and permissions, and logins. */
-        private final ExecutorService changes =
-                Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("balsa-etcd-changes", true));
+        private final ExecutorService changes = new ThreadPoolExecutor(
+                MAX_THREADS,
+                MAX_THREADS,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING_CHANGES),
+                new DefaultThreadFactory("balsa-etcd-changes", true),
+                (task, pool) -> {
+                    throw EtcdError.TOO_MANY_REQUESTS.exception();
+                });
 
         private final ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("balsa-etcd-timer", true));
@@ -127,6 +138,8 @@ public final class EtcdGateway implements KvGateway {
         public void close() {
             ticks.cancel(false);
             server.close();
+            // A cancelled wait for a lock still has to delete its key.
+            store.awaitReplies();
             closeStore();
         }
 

@@ -35,7 +35,8 @@ final class GrpcCalls {
     }
 
     /** Connects a stream with the handler of its method. */
-    private static final class GrpcCall<Q extends Record, A extends Record> extends ServedCall<A> implements GrpcStream.Listener {
+    private static final class GrpcCall<Q extends Record, A extends Record> extends ServedCall<A>
+            implements GrpcStream.Listener {
         private final GrpcStream stream;
         private final ApiMethod<Q, A> method;
         private final ApiCall.Listener<Q> listener;

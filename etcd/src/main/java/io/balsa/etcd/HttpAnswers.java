@@ -50,7 +50,11 @@ final class HttpAnswers {
      * @param onReady called when all lines of an unfinished response are sent
      * @param onSent called when a whole response is sent, or its sending has failed
      */
-    HttpAnswers(final Channel channel, final MessageMemory memory, final Runnable onReady, final ChannelFutureListener onSent) {
+    HttpAnswers(
+            final Channel channel,
+            final MessageMemory memory,
+            final Runnable onReady,
+            final ChannelFutureListener onSent) {
         this.channel = channel;
         this.memory = memory;
         this.onReady = onReady;

@@ -78,7 +78,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         this.methods = methods;
         this.pages = pages;
         bodies = new HttpBodies(memory.requests(), maxBodyBytes);
-        answers = new HttpAnswers(channel, memory, this::onReady, sent -> execute(channel, () -> onSent(sent.isSuccess())));
+        answers = new HttpAnswers(
+                channel, memory, this::onReady, sent -> execute(channel, () -> onSent(sent.isSuccess())));
     }
 
     /** Prepares the pipeline of a connection. */
@@ -131,7 +132,10 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             close();
         } else if (call != null && call.isLongWaitExpected) {
             final var unused = channel.eventLoop()
-                    .schedule(() -> call.interrupt(EtcdError.STOPPED.status()), GrpcServer.LONG_WAIT_GRACE_MS, TimeUnit.MILLISECONDS);
+                    .schedule(
+                            () -> call.interrupt(EtcdError.STOPPED.status()),
+                            GrpcServer.LONG_WAIT_GRACE_MS,
+                            TimeUnit.MILLISECONDS);
         }
     }
 
@@ -148,7 +152,9 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (waitsLong) {
             releaseRequest();
         }
-        if (bodies.sweep() || answers.sweep() || (waitsLong && !waiting.isEmpty() && memory.requests().isScarce())) {
+        if (bodies.sweep()
+                || answers.sweep()
+                || (waitsLong && !waiting.isEmpty() && memory.requests().isScarce())) {
             close();
         } else {
             onReady();
@@ -212,7 +218,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
-    private <Q extends Record, A extends Record> void call(final FullHttpRequest request, final ApiMethod<Q, A> method) {
+    private <Q extends Record, A extends Record> void call(
+            final FullHttpRequest request, final ApiMethod<Q, A> method) {
         final Q message;
         final HttpCall<Q, A> call;
         try {
@@ -350,10 +357,12 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         void write(final byte[] message) {
             final HttpAnswers.Part line = line("{\"result\":", message);
-            ifRunning(() -> {
-                startStream();
-                answers.add(line);
-            }, () -> answers.discard(line));
+            ifRunning(
+                    () -> {
+                        startStream();
+                        answers.add(line);
+                    },
+                    () -> answers.discard(line));
         }
 
         @Override
@@ -363,27 +372,33 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
                 return;
             }
             final HttpAnswers.Part body = answers.counted(message, memory.unaryAnswers());
-            ifRunning(() -> {
-                startAnswer(message.length);
-                answers.add(body);
-                answers.end();
-            }, () -> answers.discard(body));
+            ifRunning(
+                    () -> {
+                        startAnswer(message.length);
+                        answers.add(body);
+                        answers.end();
+                    },
+                    () -> answers.discard(body));
         }
 
         @Override
         void finish(final Spool message) {
-            ifRunning(() -> {
-                startAnswer(message.lengthBytes());
-                answers.end(message);
-            }, message::release);
+            ifRunning(
+                    () -> {
+                        startAnswer(message.lengthBytes());
+                        answers.end(message);
+                    },
+                    message::release);
         }
 
         @Override
         void interrupt(final Status status) {
-            ifRunning(() -> {
-                endWith(status);
-                cancel();
-            }, () -> {});
+            ifRunning(
+                    () -> {
+                        endWith(status);
+                        cancel();
+                    },
+                    () -> {});
         }
 
         private void ifRunning(final Runnable task, final Runnable otherwise) {

@@ -53,14 +53,8 @@ final class KvService {
 
     List<ApiMethod<?, ?>> methods() {
         return List.of(
-                ApiMethod.unary(
-                        NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, this::range),
-                ApiMethod.unary(
-                        NAME + "Put",
-                        "/v3/kv/put",
-                        PutRequest.class,
-                        PutResponse.class,
-                        this::put),
+                ApiMethod.unary(NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, this::range),
+                ApiMethod.unary(NAME + "Put", "/v3/kv/put", PutRequest.class, PutResponse.class, this::put),
                 ApiMethod.unary(
                         NAME + "DeleteRange",
                         "/v3/kv/deleterange",
@@ -91,12 +85,14 @@ final class KvService {
             if (first.isWhole() && response.length <= MOST_HEAP_BYTES) {
                 return CompletableFuture.completedFuture(Results.found(request, first));
             }
-            final KvPagedRead paged = new KvPagedRead(read, first, request.revision() > 0 ? request.revision() : first.revision());
+            final KvPagedRead paged =
+                    new KvPagedRead(read, first, request.revision() > 0 ? request.revision() : first.revision());
             final RequestOp operation = new RequestOp(request, null, null, null);
             return LongRead.complete(access, mode, List.of(paged), List.of(operation), call.memory())
                     .thenApply(all -> all.get(0));
         };
-        return readWhole(call, start, rest, MOST_ATTEMPTS).thenApply(found -> Results.range(found, headers.at(found.revision())));
+        return readWhole(call, start, rest, MOST_ATTEMPTS)
+                .thenApply(found -> Results.range(found, headers.at(found.revision())));
     }
 
     private CompletableFuture<PutResponse> put(final ApiCall<?> call, final PutRequest request) {
@@ -129,7 +125,8 @@ final class KvService {
                     () -> access.query(query, ReadMode.LINEARIZABLE),
                     response -> {
                         final KvTxnResult first = KvTxnResult.decode(response);
-                        return answer(call, access, request, first, first.isWhole() && response.length <= MOST_HEAP_BYTES);
+                        return answer(
+                                call, access, request, first, first.isWhole() && response.length <= MOST_HEAP_BYTES);
                     },
                     MOST_ATTEMPTS);
         }
@@ -141,7 +138,11 @@ final class KvService {
 
     /** Completes the result of a transaction. The returned future keeps no reference to {@code first}, whose memory is not counted. */
     private CompletableFuture<TxnResponse> answer(
-            final ApiCall<?> call, final StoreAccess access, final TxnRequest request, final KvTxnResult first, final boolean isShort) {
+            final ApiCall<?> call,
+            final StoreAccess access,
+            final TxnRequest request,
+            final KvTxnResult first,
+            final boolean isShort) {
         final List<Executed> executed = new ArrayList<>();
         final List<Boolean> branches = new ArrayList<>();
         Results.flatten(request, first, executed, branches);
@@ -212,16 +213,19 @@ final class KvService {
                 return CompletableFuture.completedFuture(Results.found(null, first.records(0)));
             }
             final List<KvPagedRead> reads = new KvPagedTxn(transaction, first).reads();
-            return afterWrite(() -> LongRead.complete(access, ReadMode.LINEARIZABLE, reads, List.of(request), call.memory()))
+            return afterWrite(() ->
+                            LongRead.complete(access, ReadMode.LINEARIZABLE, reads, List.of(request), call.memory()))
                     .thenApply(all -> all.get(0));
         });
     }
 
     /** Reads the records of an executed write. Any error then says that the write was executed. */
     private static <R> CompletableFuture<R> afterWrite(final Supplier<CompletableFuture<R>> records) {
-        return CompletableFuture.completedFuture(records).thenCompose(Supplier::get).exceptionally(failure -> {
-            throw ServedCall.executedBut(failure).asRuntimeException();
-        });
+        return CompletableFuture.completedFuture(records)
+                .thenCompose(Supplier::get)
+                .exceptionally(failure -> {
+                    throw ServedCall.executedBut(failure).asRuntimeException();
+                });
     }
 
     private static boolean isCompacted(final Throwable failure) {

@@ -100,7 +100,8 @@ final class LeaseService {
                 .thenApply(response -> new LeaseRevokeResponse(header(response)));
     }
 
-    private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(final ApiCall<?> call, final LeaseTimeToLiveRequest request) {
+    private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
+            final ApiCall<?> call, final LeaseTimeToLiveRequest request) {
         call.markReadOnly();
         final LeaseKeys keys = new LeaseKeys(request, request.keys() ? SpooledList.ofBytes(call.memory()) : List.of());
         return QueryLoop.run(store.as(call.token()), ReadMode.LINEARIZABLE, keys)
@@ -192,7 +193,8 @@ final class LeaseService {
 
         LeaseLeasesResponse answer() {
             final List<LeaseStatus> ids = SpooledList.of(LeaseStatus.class, memory);
-            leases.sorted(Comparator.comparingLong(ListedLease::remainingMs)).forEach(each -> ids.add(new LeaseStatus(each.id())));
+            leases.sorted(Comparator.comparingLong(ListedLease::remainingMs))
+                    .forEach(each -> ids.add(new LeaseStatus(each.id())));
             return new LeaseLeasesResponse(headers.at(revision), ids);
         }
     }

@@ -66,7 +66,8 @@ final class LongRead implements QueryLoop.Reader {
         for (final LongRead read : all) {
             last = last.thenCompose(done -> QueryLoop.run(access, mode, read));
         }
-        return last.thenCompose(done -> memory.process(() -> all.stream().map(LongRead::result).toList()));
+        return last.thenCompose(
+                done -> memory.process(() -> all.stream().map(LongRead::result).toList()));
     }
 
     @Override
@@ -84,7 +85,8 @@ final class LongRead implements QueryLoop.Reader {
         final RangeRequest range = operation.requestRange();
         final boolean needsSort = range != null && Translation.isSortedAfterLimit(range);
         spool(read.takeRecords(), needsSort ? unsorted : ordered);
-        sortsInSpool |= range != null && (range.limit() <= 0 || read.heldBytes() > (memory.isHeapScarce() ? FEW_BYTES : MOST_SELECTED_BYTES));
+        sortsInSpool |= range != null
+                && (range.limit() <= 0 || read.heldBytes() > (memory.isHeapScarce() ? FEW_BYTES : MOST_SELECTED_BYTES));
         if (sortsInSpool) {
             spool(read.takeUnsorted(), unsorted);
         }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,9 +40,11 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private static final int RETAINED_BYTES = 16 << 20;
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long CLOSE_TIMEOUT_MS = 1000;
 
     private final RaftNode node;
     private final BalsaClient client;
+    private final AtomicInteger outstanding = new AtomicInteger();
     /** Completes when the store's history is turned on. */
     private final CompletableFuture<Void> history = new CompletableFuture<>();
     /** The reason why the store keeps no history yet. */
@@ -148,15 +151,28 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         return reply.orRefused(client.offerQuery(new UnsafeBuffer(query), 0, query.length, mode, 0, reply));
     }
 
+    /** Waits until all requests are answered, including those that their callbacks send. Gives up after a second. */
+    void awaitReplies() {
+        final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MS);
+        while (outstanding.get() > 0 && System.nanoTime() - endNs < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+    }
+
     @Override
     public void close() {
         client.close();
     }
 
     /** A future that the Balsa client completes with the result of a request. */
-    private static final class Reply extends CompletableFuture<byte[]> implements ReplyHandler {
+    private final class Reply extends CompletableFuture<byte[]> implements ReplyHandler {
+        Reply() {
+            outstanding.incrementAndGet();
+        }
+
         Reply orRefused(final boolean isTaken) {
             if (!isTaken) {
+                outstanding.decrementAndGet();
                 completeExceptionally(EtcdError.TOO_MANY_REQUESTS.exception());
             }
             return this;
@@ -169,12 +185,18 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(offset, bytes);
-            if (status == ResponseStatus.OK) {
-                complete(bytes);
-            } else {
-                completeExceptionally(failure(status, new String(bytes, StandardCharsets.UTF_8)));
+            try {
+                final byte[] bytes = new byte[length];
+                buffer.getBytes(offset, bytes);
+                if (status == ResponseStatus.OK) {
+                    complete(bytes);
+                } else {
+                    completeExceptionally(failure(status, new String(bytes, StandardCharsets.UTF_8)));
+                }
+            } catch (final OutOfMemoryError e) {
+                completeExceptionally(e);
+            } finally {
+                outstanding.decrementAndGet();
             }
         }
 

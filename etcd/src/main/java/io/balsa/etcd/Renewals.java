@@ -28,6 +28,9 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     /** Bounds the time that one command takes to apply. */
     static final int MAX_BATCH = 1024;
 
+    /** This many renewals never wait for memory for their answers. Otherwise slow watchers could make the leases of others expire. */
+    private static final int FEW_LEASES = 64;
+
     /** Heap for a waiting id, with the spare capacity of the list. */
     private static final int WAITING_BYTES = 2 * Long.BYTES;
 
@@ -49,7 +52,10 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
      * @param access access to the store, with the rights of the client
      * @param headers returns the header for a revision
      */
-    Renewals(final ApiCall<LeaseKeepAliveResponse> call, final StoreAccess access, final LongFunction<ResponseHeader> headers) {
+    Renewals(
+            final ApiCall<LeaseKeepAliveResponse> call,
+            final StoreAccess access,
+            final LongFunction<ResponseHeader> headers) {
         this.call = call;
         this.access = access;
         this.headers = headers;
@@ -78,7 +84,7 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
             return;
         }
         final int count = Math.min(batchLimit, ids.size() - answered);
-        if (count > 0 && call.isReady(0)) {
+        if (count > 0 && (ids.size() - answered <= FEW_LEASES || call.isReady(0))) {
             isBusy = true;
             final CompletionStage<byte[]> response = access.command(KvLeaseLayout.renew(waiting(count)));
             response.thenAccept(this::answer)
@@ -99,7 +105,8 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     private synchronized void answer(final byte[] response) {
         final ResponseHeader header = headers.apply(KvResponses.revision(response));
         for (final long ttlMs : KvLeaseLayout.renewed(response)) {
-            call.send(new LeaseKeepAliveResponse(header, ids.getLong(answered++), TimeUnit.MILLISECONDS.toSeconds(ttlMs)));
+            call.send(new LeaseKeepAliveResponse(
+                    header, ids.getLong(answered++), TimeUnit.MILLISECONDS.toSeconds(ttlMs)));
         }
         if (2 * answered >= ids.size()) {
             final long[] rest = waiting(ids.size() - answered);
@@ -115,8 +122,10 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
         if (status.equals(EtcdError.TOO_MANY_REQUESTS.status())) {
             return CompletableFuture.runAsync(() -> {}, LATER);
         }
-        // The store rejects a batch as a whole, for example if one lease is foreign. Smaller batches renew the leases before that one.
-        if (count > 1 && (failure.getCause() instanceof KvException || status.equals(EtcdError.REQUEST_TOO_LARGE.status()))) {
+        // The store rejects a batch as a whole, for example if one lease is foreign. Smaller batches renew the leases
+        // before that one.
+        if (count > 1
+                && (failure.getCause() instanceof KvException || status.equals(EtcdError.REQUEST_TOO_LARGE.status()))) {
             batchLimit = count / 2;
             return CompletableFuture.completedFuture(null);
         }

@@ -73,7 +73,8 @@ final class Results {
     }
 
     private static KeyValue withoutValue(final KeyValue found) {
-        return new KeyValue(found.key(), found.createRevision(), found.modRevision(), found.version(), new byte[0], found.lease());
+        return new KeyValue(
+                found.key(), found.createRevision(), found.modRevision(), found.version(), new byte[0], found.lease());
     }
 
     static RangeResponse range(final Found found, final ResponseHeader header) {
@@ -90,7 +91,10 @@ final class Results {
 
     /** Adds the executed operations of a transaction to a list, and its branches to another. Both include nested transactions. */
     static void flatten(
-            final TxnRequest request, final KvTxnResult result, final List<Executed> executed, final List<Boolean> branches) {
+            final TxnRequest request,
+            final KvTxnResult result,
+            final List<Executed> executed,
+            final List<Boolean> branches) {
         branches.add(result.isThen());
         final List<RequestOp> operations = result.isThen() ? request.success() : request.failure();
         for (int i = 0; i < operations.size(); i++) {
@@ -105,7 +109,10 @@ final class Results {
 
     /** Creates the answer from results and branches in the order of {@link #flatten}. */
     static TxnResponse transaction(
-            final TxnRequest request, final Iterator<Found> results, final Iterator<Boolean> branches, final ResponseHeader header) {
+            final TxnRequest request,
+            final Iterator<Found> results,
+            final Iterator<Boolean> branches,
+            final ResponseHeader header) {
         final boolean isThen = branches.next();
         final List<ResponseOp> answers = new ArrayList<>();
         for (final RequestOp operation : isThen ? request.success() : request.failure()) {
@@ -114,8 +121,11 @@ final class Results {
         return new TxnResponse(header, isThen, answers);
     }
 
-    private static ResponseOp operation(final RequestOp operation, final Iterator<Found> results, final Iterator<Boolean> branches) {
-        if (operation.requestRange() == null && operation.requestPut() == null && operation.requestDeleteRange() == null) {
+    private static ResponseOp operation(
+            final RequestOp operation, final Iterator<Found> results, final Iterator<Boolean> branches) {
+        if (operation.requestRange() == null
+                && operation.requestPut() == null
+                && operation.requestDeleteRange() == null) {
             // Like etcd, leave the header of a nested transaction empty.
             final TxnRequest nested = Objects.requireNonNull(operation.requestTxn());
             return new ResponseOp(null, null, null, transaction(nested, results, branches, Headers.nested(0)));

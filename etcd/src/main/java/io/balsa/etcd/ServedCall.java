@@ -86,6 +86,20 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     }
 
     @Override
+    public final boolean tryKeep(final int bytes) {
+        if (limits.openCalls().isReserveFull()) {
+            return false;
+        }
+        limits.openCalls().add(bytes);
+        return true;
+    }
+
+    @Override
+    public final void releaseKept(final int bytes) {
+        limits.openCalls().add(-bytes);
+    }
+
+    @Override
     public final void send(final A message) {
         if (isUnary()) {
             answer = message;
@@ -149,7 +163,9 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
 
     private void endOnHeap(final byte[] bytes) {
         if (bytes.length > SHORT_ANSWER_BYTES
-                && (isReadOnly ? limits.unaryAnswers().isReserveFull() : limits.unaryAnswers().isOverdrawn())) {
+                && (isReadOnly
+                        ? limits.unaryAnswers().isReserveFull()
+                        : limits.unaryAnswers().isOverdrawn())) {
             throw MessageMemory.refusal();
         }
         finish(bytes, Status.OK);

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
 final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /** Id in answers that do not refer to a single watch. */
     private static final long NO_WATCH = -1;
-    /** The memory of a waiting request and its futures, without the keys and filters. */
+    /** The memory of a watch, or of a waiting request and its futures, without the keys and filters. */
     private static final int REQUEST_BYTES = 512;
 
     private final ApiCall<WatchResponse> call;
@@ -36,6 +37,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     private final int maxResponseBytes;
     private final Consumer<WatchStream> onEnd;
     private final Map<Long, Watch> watches = new HashMap<>();
+    private final Map<Watch, Integer> keptBytes = new HashMap<>();
     private long nextId;
     private boolean hasEnded;
     private boolean isProgressRequested;
@@ -127,6 +129,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
                     case INVALID_ARGUMENT -> "InvalidArgument";
                     case UNAUTHENTICATED -> "Unauthenticated";
                     case PERMISSION_DENIED -> "PermissionDenied";
+                    case RESOURCE_EXHAUSTED -> "ResourceExhausted";
                     default -> "Unknown";
                 };
         return "rpc error: code = " + code + " desc = " + status.getDescription();
@@ -140,7 +143,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         if (hasEnded) {
             return;
         }
-        final String error = refusal.isEmpty() ? check(request) : refusal;
+        String error = refusal.isEmpty() ? check(request) : refusal;
+        if (error.isEmpty() && !call.tryKeep(bytesOf(request))) {
+            error = reason(EtcdError.TOO_MANY_REQUESTS.status());
+        }
         if (!error.isEmpty()) {
             call.send(new WatchResponse(headers.at(newest), NO_WATCH, true, true, 0, error, false, List.of()));
             return;
@@ -151,6 +157,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         final Watch watch = new Watch(this, id, request, maxResponseBytes);
         watch.onKnown(first - 1);
         watches.put(id, watch);
+        keptBytes.put(watch, bytesOf(request));
         watch.start(source.watch(call.token(), range(request), first, request.prevKv(), first > newest, watch));
     }
 
@@ -184,7 +191,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     private void cancel(final Watch watch, final long compactedRevision, final String reason) {
         if (watches.remove(watch.id(), watch)) {
-            watch.close();
+            close(watch);
             call.send(new WatchResponse(
                     headers.at(revision.getAsLong()),
                     watch.id(),
@@ -195,6 +202,11 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
                     false,
                     List.of()));
         }
+    }
+
+    private void close(final Watch watch) {
+        call.releaseKept(Objects.requireNonNull(keptBytes.remove(watch)));
+        watch.close();
     }
 
     /**
@@ -298,7 +310,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     private synchronized void end(final Status status) {
         hasEnded = true;
         onEnd.accept(this);
-        watches.values().forEach(Watch::close);
+        watches.values().forEach(this::close);
         watches.clear();
         call.end(status);
     }

@@ -39,7 +39,8 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     void connect() {
         channel.freezeTime();
         final List<ApiMethod<?, ?>> methods = List.of(
-                method("/unary", MethodDescriptor.MethodType.UNARY), method("/stream", MethodDescriptor.MethodType.SERVER_STREAMING));
+                method("/unary", MethodDescriptor.MethodType.UNARY),
+                method("/stream", MethodDescriptor.MethodType.SERVER_STREAMING));
         HttpCalls.serve(channel, 1 << 20, memory, HttpCalls.byPath(methods), Map.of());
     }
 
@@ -51,7 +52,8 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
 
     @Test
     void shouldPassTheMetadataOfGrpc() {
-        receive("POST /unary HTTP/1.1\r\ngrpc-metadata-token: ab\r\nGrpc-Metadata-Hasleader: true\r\nContent-Length: 2\r\n\r\n{}");
+        receive(
+                "POST /unary HTTP/1.1\r\ngrpc-metadata-token: ab\r\nGrpc-Metadata-Hasleader: true\r\nContent-Length: 2\r\n\r\n{}");
 
         assertThat(calls.get(0).token()).isEqualTo("ab");
         assertThat(calls.get(0).needsLeader()).isTrue();

@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.FreePorts;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
@@ -160,6 +161,29 @@ final class ManyClientsTest {
                 PutRequest.newBuilder().setKey(SHARED).setPrevKv(true).build();
         assertThat(writer.kv().put(write).getPrevKv().getValue().size()).isEqualTo(1 << 20);
         assertThat(connect(1 << 16).call(1, "KV/Range", read)).isEqualTo("0");
+    }
+
+    @Test
+    void shouldRejectWatchesUntilOthersAreCancelledWhenTheirMemoryIsFull() throws Exception {
+        final WatchRequest large = watch(ByteString.copyFrom(new byte[4000]));
+        final Answers answers = new Answers();
+        final StreamObserver<WatchRequest> requests = writer.watch(answers);
+        WatchResponse last = WatchResponse.getDefaultInstance();
+        for (int i = 0; i < MANY; i++) {
+            requests.onNext(large);
+        }
+        for (int i = 0; i < MANY; i++) {
+            last = answers.next();
+        }
+        assertThat(last.getCancelReason()).endsWith("too many requests");
+
+        requests.onNext(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                .build());
+        requests.onNext(large);
+
+        assertThat(answers.next().getCanceled()).isTrue();
+        assertThat(answers.next().getCanceled()).isFalse();
     }
 
     private RawClient connect(final int windowBytes) throws IOException {

@@ -70,14 +70,25 @@ final class RenewalsTest implements StoreAccess {
     }
 
     @Test
-    void shouldWaitForAClientThatDoesNotReadAndForAFreeSlot() throws Exception {
+    void shouldWaitForAClientThatDoesNotRead() throws Exception {
         call.isReady = false;
-        refusals = 1;
-        send(LongStream.of(7, 7));
-        assertThat(commands).hasValue(0);
+        send(LongStream.rangeClosed(1, COUNT));
+        // The reply to this command follows the reply to the first renewal.
+        store.command(KvLeaseLayout.renew(7)).join();
+        assertThat(commands).hasValue(1);
 
         call.isReady = true;
         renewals.onReady();
+
+        assertThat(call.result.get()).isEqualTo(Status.OK);
+        assertThat(call.answers).hasSize(COUNT);
+    }
+
+    @Test
+    void shouldTryAgainWhenTheNodeHasTooManyRequests() throws Exception {
+        refusals = 1;
+
+        send(LongStream.of(7, 7));
 
         assertThat(call.result.get()).isEqualTo(Status.OK);
         assertThat(answeredIds()).containsExactly(7, 7);

@@ -100,10 +100,13 @@ final class SpooledListTest {
         return list;
     }
 
-    private static TxnResponse answer(final Random random, final Function<List<KeyValue>, List<KeyValue>> lists, final int depth) {
+    private static TxnResponse answer(
+            final Random random, final Function<List<KeyValue>, List<KeyValue>> lists, final int depth) {
         final List<ResponseOp> answers = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            final List<KeyValue> records = IntStream.range(0, random.nextInt(5)).mapToObj(n -> keyValue(random)).toList();
+            final List<KeyValue> records = IntStream.range(0, random.nextInt(5))
+                    .mapToObj(n -> keyValue(random))
+                    .toList();
             answers.add(new ResponseOp(
                     new RangeResponse(Headers.nested(i), lists.apply(records), random.nextBoolean(), i),
                     new PutResponse(null, keyValue(random)),

@@ -115,15 +115,20 @@ final class StoreAccessTest {
             final String read = "\"request_range\":" + all + "}";
             final String delete = "\"request_delete_range\":" + all + ",\"prev_kv\":true}";
 
-            final TxnResponse answer = execute(node, new ForgetsOnce(store, new AtomicInteger()), read).get();
-            assertThat(Objects.requireNonNull(answer.responses().get(0).responseRange()).kvs()).hasSize(3);
+            final TxnResponse answer = execute(node, new ForgetsOnce(store, new AtomicInteger()), read)
+                    .get();
+            assertThat(Objects.requireNonNull(answer.responses().get(0).responseRange())
+                            .kvs())
+                    .hasSize(3);
             assertThatThrownBy(execute(node, new ForgetsOnce(store, new AtomicInteger(1)), delete)::get)
                     .hasMessageContaining("UNKNOWN: balsa: the request was executed");
         }
     }
 
-    private static CompletableFuture<TxnResponse> execute(final GatewayNode node, final StoreAccess store, final String operation) {
-        final TxnRequest request = JsonReader.read(MessageType.of(TxnRequest.class), ("{\"success\":[{" + operation + "}]}").getBytes(UTF_8));
+    private static CompletableFuture<TxnResponse> execute(
+            final GatewayNode node, final StoreAccess store, final String operation) {
+        final TxnRequest request = JsonReader.read(
+                MessageType.of(TxnRequest.class), ("{\"success\":[{" + operation + "}]}").getBytes(UTF_8));
         return new KvService(store, new Headers(node.node(), () -> 0), 1).transaction(new RecordedCall<>(), request);
     }
 

@@ -201,6 +201,33 @@ final class WaitingClientsTest {
         }
     }
 
+    @Test
+    void shouldRemoveAWaiterFromItsLockWhenTheNodeStops() throws Exception {
+        final byte[] lock =
+                RawClient.framed(LockRequest.newBuilder().setName(KEY).build());
+        final RangeRequest keys = RangeRequest.newBuilder()
+                .setKey(KEY)
+                .setRangeEnd(ByteString.copyFromUtf8("l"))
+                .build();
+        final GatewayNode node = GatewayNode.start(folder);
+        try (RawClient client = new RawClient(node.port(), WINDOW)) {
+            try (node;
+                    ApiClient reader = new ApiClient(node.port())) {
+                assertThat(client.call(1, "/v3lockpb.Lock/Lock", lock)).isEqualTo("0");
+                client.open(3, "/v3lockpb.Lock/Lock");
+                client.send(DATA, Http2Flags.END_STREAM, 3, lock);
+                while (reader.kv().range(keys).getCount() < 2) {
+                    Thread.onSpinWait();
+                }
+            }
+            assertThat(client.result()).isEqualTo("14 etcdserver: server stopped");
+        }
+        try (GatewayNode again = node.restart(new Properties());
+                ApiClient reader = new ApiClient(again.port())) {
+            assertThat(reader.kv().range(keys).getCount()).isOne();
+        }
+    }
+
     /** Asks for a watch, and returns the next answer. */
     private WatchResponse create(final RawClient client, final ByteString key, final long startRevision)
             throws IOException {

@@ -51,6 +51,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
+    private static final int FEW_CALLS = 8;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
@@ -148,6 +149,11 @@ final class GrpcConnection extends ByteToMessageDecoder {
     /** Returns how many bytes the client accepts on a new stream. */
     int initialWindowBytes() {
         return initialWindowBytes;
+    }
+
+    /** Returns whether the client has so few calls that they are accepted even without memory for open calls. */
+    boolean hasFewCalls() {
+        return streams.size() <= FEW_CALLS;
     }
 
     boolean isWritable() {
@@ -277,7 +283,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
         } else {
             final GrpcStream stream = new GrpcStream(id, headers, this, server);
             streams.put(id, stream);
-            stream.start();
+            stream.start(length(headers));
         }
     }
 
@@ -401,17 +407,28 @@ final class GrpcConnection extends ByteToMessageDecoder {
         }
 
         @Override
-        public void onPriorityRead(final ChannelHandlerContext context, final int id, final int dependency, final short weight, final boolean isExclusive) {
+        public void onPriorityRead(
+                final ChannelHandlerContext context,
+                final int id,
+                final int dependency,
+                final short weight,
+                final boolean isExclusive) {
             floods.onIdleFrame();
         }
 
         @Override
-        public void onGoAwayRead(final ChannelHandlerContext context, final int lastId, final long error, final ByteBuf text) {
+        public void onGoAwayRead(
+                final ChannelHandlerContext context, final int lastId, final long error, final ByteBuf text) {
             floods.onIdleFrame();
         }
 
         @Override
-        public void onUnknownFrame(final ChannelHandlerContext context, final byte type, final int id, final Http2Flags flags, final ByteBuf payload) {
+        public void onUnknownFrame(
+                final ChannelHandlerContext context,
+                final byte type,
+                final int id,
+                final Http2Flags flags,
+                final ByteBuf payload) {
             floods.onIdleFrame();
         }
 

@@ -43,7 +43,9 @@ public final class GrpcServer {
 
     /** Creates a server that shares its memory limits with another protocol. */
     public GrpcServer(
-            final int maxMessageBytes, final MessageMemory memory, final Function<GrpcStream, GrpcStream.Listener> calls) {
+            final int maxMessageBytes,
+            final MessageMemory memory,
+            final Function<GrpcStream, GrpcStream.Listener> calls) {
         this.maxMessageBytes = maxMessageBytes;
         this.memory = memory;
         this.calls = calls;

@@ -28,6 +28,12 @@ public final class GrpcStream {
     /** While a listener keeps more bytes of requests than this, its client gets no more flow-control window. */
     private static final int FEW_HELD_BYTES = 16 << 10;
 
+    /** Heap of the objects of one call. */
+    private static final int CALL_BYTES = 1 << 10;
+
+    /** Heap of a queued buffer without its content. Most answers to renewals and watch requests are shorter. */
+    private static final int BUFFER_BYTES = 80;
+
     private static final long NO_TIMEOUT = -1;
     private static final Status EXPIRED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
     private static final Status STOPPED = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
@@ -79,6 +85,8 @@ public final class GrpcStream {
     private long timeoutNs = NO_TIMEOUT;
     private int receivedBytes;
     private long heldBytes;
+    private long openBytes;
+    private int countedBuffers;
     private boolean isClientDone;
 
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
@@ -176,7 +184,10 @@ public final class GrpcStream {
      * @throws io.grpc.StatusRuntimeException if there is no memory
      */
     public void holdRequests(final int bytes) {
-        if (heldBytes > FEW_HELD_BYTES ? memory().requests().isReserveFull() : memory().requests().isOverdrawn()) {
+        final MessageRoom all = memory().requests();
+        // The request will also need memory for its answer.
+        if ((heldBytes > FEW_HELD_BYTES ? all.isReserveFull() : all.isOverdrawn())
+                || (queuedBytes > READY_BYTES && room.isOverdrawn())) {
             throw MessageMemory.refusal();
         }
         countHeld(bytes);
@@ -228,9 +239,7 @@ public final class GrpcStream {
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
         final boolean isAccepted = unsent + bytes <= windowBytes() && connection.isWritable();
-        return !isCancelled
-                && unsent < READY_BYTES
-                && !(isAccepted ? room.isReserveFull() : room.isFull());
+        return !isCancelled && unsent < READY_BYTES && !(isAccepted ? room.isReserveFull() : room.isFull());
     }
 
     /** Returns how many more bytes the client accepts on this stream. */
@@ -238,8 +247,9 @@ public final class GrpcStream {
         return addedWindowBytes.get() + connection.initialWindowBytes();
     }
 
-    void start() {
+    void start(final int headerBytes) {
         try {
+            countOpen(CALL_BYTES + headerBytes);
             final CharSequence timeout = headers.get(GrpcTimeout.NAME);
             if (timeout != null) {
                 timeoutNs = GrpcTimeout.toNanos(timeout);
@@ -270,6 +280,9 @@ public final class GrpcStream {
             while (data.isReadable() && result == null) {
                 final byte[] request = requests.read(data);
                 if (request != null) {
+                    if (!isLongWaitExpected && request.length <= FrameWriter.MAX_PAYLOAD_BYTES) {
+                        countOpen(request.length);
+                    }
                     listener.onRequest(request);
                 }
             }
@@ -342,6 +355,7 @@ public final class GrpcStream {
             }
             missing -= part;
         }
+        countBuffers();
         connection.floods.onDataSent();
         addedWindowBytes.addAndGet(-length);
         queuedBytes -= length;
@@ -364,7 +378,8 @@ public final class GrpcStream {
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isScarce = longAnswer == null ? room.isScarce() : memory().isScarceForSpools();
         final boolean holdsRequests = heldBytes > 0 ? isHeldUp : requests.isWithinMessage();
-        final boolean isInTheWay = (isHeldUp && isScarce) || (holdsRequests && memory().requests().isScarce());
+        final boolean isInTheWay =
+                (isHeldUp && isScarce) || (holdsRequests && memory().requests().isScarce());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
         if (isLongWaitExpected) {
             requests.age(MessageMemory.MOST_STILL_SWEEPS);
@@ -394,6 +409,7 @@ public final class GrpcStream {
         if (answer.length > 0) {
             answers.add(ByteBuffer.wrap(answer));
         }
+        countBuffers();
     }
 
     private void startAnswer(final int length) {
@@ -462,7 +478,10 @@ public final class GrpcStream {
         }
         requests.release();
         countHeld(-heldBytes);
+        memory().openCalls().add(-openBytes);
+        openBytes = 0;
         answers.clear();
+        countBuffers();
         if (longAnswer != null) {
             longAnswer.release();
         }
@@ -486,6 +505,21 @@ public final class GrpcStream {
         if (!isCancelled) {
             isCancelled = true;
             listener.onCancel();
+        }
+    }
+
+    private void countOpen(final int bytes) {
+        if (memory().openCalls().isOverdrawn() && !connection.hasFewCalls()) {
+            throw MessageMemory.refusal();
+        }
+        openBytes += bytes;
+        memory().openCalls().add(bytes);
+    }
+
+    private void countBuffers() {
+        if (isLongWaitExpected) {
+            room.add((long) BUFFER_BYTES * (answers.size() - countedBuffers));
+            countedBuffers = answers.size();
         }
     }
 

@@ -35,7 +35,12 @@ public final class CallMemory {
 
     private static Executor workers(final int count) {
         final ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                count, count, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory("balsa-etcd-answers", true));
+                count,
+                count,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory("balsa-etcd-answers", true));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -17,6 +17,9 @@ public final class MessageMemory {
     /** Spools leave this share of the direct memory alone, because the leader rejects writes shortly before the memory is used up. */
     private static final int UNTOUCHED_SHARE = 8;
 
+    private static final int MIN_OPEN_CALL_BYTES = 2 << 20;
+
+    private final MessageRoom openCalls;
     private final MessageRoom requests;
     private final MessageRoom streamAnswers;
     private final MessageRoom unaryAnswers;
@@ -26,13 +29,14 @@ public final class MessageMemory {
     /** Direct memory counts as scarce for this many further sweeps. A rejected call releases its memory, but its client will try again. */
     private int scarceSweeps;
 
-    /** @param roomBytes limit in bytes for each of three uses of the heap: requests, answers of streams, and answers of unary calls */
+    /** @param roomBytes limit in bytes for each use of the heap: open calls, requests, answers of streams, and answers of unary calls */
     public MessageMemory(final long roomBytes) {
         this(roomBytes, () -> StateMemory.freeBytes() - StateMemory.limitBytes() / UNTOUCHED_SHARE);
     }
 
     /** @param freeDirectBytes returns the direct memory that is free now; spools never hold more than they leave free */
     public MessageMemory(final long roomBytes, final LongSupplier freeDirectBytes) {
+        openCalls = new MessageRoom(Math.max(MIN_OPEN_CALL_BYTES, roomBytes));
         requests = new MessageRoom(roomBytes);
         streamAnswers = new MessageRoom(roomBytes);
         unaryAnswers = new MessageRoom(roomBytes);
@@ -44,6 +48,11 @@ public final class MessageMemory {
         return Status.RESOURCE_EXHAUSTED
                 .withDescription("etcdserver: too many requests")
                 .asRuntimeException();
+    }
+
+    /** Returns the memory of open calls, with their short requests and their watches. */
+    public MessageRoom openCalls() {
+        return openCalls;
     }
 
     /** Returns the memory of requests that are not answered yet. */
@@ -63,12 +72,18 @@ public final class MessageMemory {
 
     /** Returns the bytes that are counted now, on and off the heap. */
     public synchronized long usedBytes() {
-        return directBytes + requests.usedBytes() + streamAnswers.usedBytes() + unaryAnswers.usedBytes();
+        return directBytes
+                + openCalls.usedBytes()
+                + requests.usedBytes()
+                + streamAnswers.usedBytes()
+                + unaryAnswers.usedBytes();
     }
 
     /** Returns whether stalled calls with long answers must be ended. */
     public synchronized boolean isScarceForSpools() {
-        return scarceSweeps > 0 || directBytes > Math.max(0, freeDirectBytes.getAsLong() / 3) || unaryAnswers.isScarce();
+        return scarceSweeps > 0
+                || directBytes > Math.max(0, freeDirectBytes.getAsLong() / 3)
+                || unaryAnswers.isScarce();
     }
 
     /** Called once a second. Returns whether the connections need a sweep. */

@@ -47,7 +47,7 @@ public final class MessageRoom {
         return hasReached(limitBytes + limitBytes / 2);
     }
 
-    /** Returns whether twice the normal limit is used, so that not even the answer to a write gets memory. */
+    /** Returns whether twice the normal limit is used. This is the limit for the most urgent uses. */
     public boolean isOverdrawn() {
         return hasReached(2 * limitBytes);
     }

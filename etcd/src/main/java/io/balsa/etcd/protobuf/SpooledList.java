@@ -47,7 +47,8 @@ public final class SpooledList<T> extends AbstractList<T> {
     /** Creates an empty list of messages. */
     public static <T extends Record> SpooledList<T> of(final Class<T> elements, final CallMemory memory) {
         final MessageType<T> type = MessageType.of(elements);
-        return new SpooledList<>(memory, each -> BinaryWriter.toBytes(type, each), bytes -> BinaryReader.read(type, bytes));
+        return new SpooledList<>(
+                memory, each -> BinaryWriter.toBytes(type, each), bytes -> BinaryReader.read(type, bytes));
     }
 
     /** Creates an empty list of byte strings. */

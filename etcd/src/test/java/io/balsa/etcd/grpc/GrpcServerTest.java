@@ -234,7 +234,8 @@ final class GrpcServerTest implements GrpcStream.Listener {
     /** Empty data, priority, reset, settings and ping with their acknowledgements, go-away, and an unknown type. */
     @ParameterizedTest
     @CsvSource({"0,0,1,0", "2,0,1,5", "3,0,3,4", "4,0,0,0", "4,1,0,0", "6,0,0,8", "6,1,0,8", "7,0,0,8", "99,0,0,0"})
-    void shouldCloseTheConnectionWhenItIsFlooded(final int type, final int flags, final int id, final int length) throws Exception {
+    void shouldCloseTheConnectionWhenItIsFlooded(final int type, final int flags, final int id, final int length)
+            throws Exception {
         open();
         final ByteBuf frames = Unpooled.buffer();
         for (int i = 0; i <= FloodGuard.MAX_CREDIT + GrpcConnection.MAX_STREAMS; i++) {
@@ -298,14 +299,35 @@ final class GrpcServerTest implements GrpcStream.Listener {
         stream.holdRequests(ROOM_BYTES);
         final int length = FrameWriter.MAX_PAYLOAD_BYTES;
         for (int sent = 0; sent < GrpcConnection.WINDOW_BYTES / 2; sent += length) {
-            receive(DATA, 0, stream.id, ByteBuffer.allocate(length).putInt(1, length - 5).array());
+            receive(
+                    DATA,
+                    0,
+                    stream.id,
+                    ByteBuffer.allocate(length).putInt(1, length - 5).array());
         }
-        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).as("only for the connection").hasSize(2);
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE))
+                .as("only for the connection")
+                .hasSize(2);
 
         stream.releaseRequests(ROOM_BYTES);
         channel.runPendingTasks();
 
         assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).hasSize(3);
+    }
+
+    @Test
+    void shouldCountShortRequestsOfCallsThatNeverEnd() throws Exception {
+        for (int i = 0; i < 300 && streams.size() == i; i++) {
+            receive(
+                    DATA,
+                    0,
+                    open().id,
+                    ByteBuffer.allocate(16_005).putInt(1, 16_000).array());
+        }
+
+        assertThat(sent()).contains("too many requests");
+        channel.finish();
+        assertThat(server.memory.usedBytes()).isZero();
     }
 
     @Test
