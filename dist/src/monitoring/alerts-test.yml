@@ -57,6 +57,29 @@ tests:
               summary: balsa has no leader and accepts no writes
               description: "A majority of the members must run and reach each other. `balsa cluster status --at HOST:PORT` shows which nodes answer."
 
+  - name: a state machine that throws and blocks
+    interval: 15s
+    input_series:
+      - series: 'balsa_apply_exceptions_total{job="balsa", node_id="1"}'
+        values: '0 0 1x20'
+      - series: 'balsa_blocked_seconds{job="balsa", node_id="1"}'
+        values: '0 0+15x20'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BalsaStateMachineThrows
+        exp_alerts:
+          - exp_labels: { severity: warning, job: balsa, node_id: "1" }
+            exp_annotations:
+              summary: The state machine of node 1 throws exceptions
+              description: "Commands fail, and their changes are not undone. The event log shows the exception."
+      - eval_time: 1m
+        alertname: BalsaNodeBlocked
+        exp_alerts:
+          - exp_labels: { severity: warning, job: balsa, node_id: "1" }
+            exp_annotations:
+              summary: Node 1 is blocked by its service
+              description: "The node does nothing else meanwhile. The event log and /readyz name the call."
+
   - name: a node with other data than the others
     interval: 15s
     input_series:

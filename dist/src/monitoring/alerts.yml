@@ -46,6 +46,22 @@ groups:
           summary: "The nodes of {{ $labels.job }} have different data"
           description: "They have applied the same entries with different results. `balsa cluster status --at HOST:PORT` shows which node to replace."
 
+      - alert: BalsaStateMachineThrows
+        expr: increase(balsa_apply_exceptions_total[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state machine of node {{ $labels.node_id }} throws exceptions"
+          description: "Commands fail, and their changes are not undone. The event log shows the exception."
+
+      - alert: BalsaNodeBlocked
+        expr: balsa_blocked_seconds > 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node_id }} is blocked by its service"
+          description: "The node does nothing else meanwhile. The event log and /readyz name the call."
+
       - alert: BalsaManyElections
         expr: sum by (job) (increase(balsa_elections_won_total[15m])) > 3
         labels:

@@ -4,6 +4,7 @@ import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes hashes of the state at regular indexes of the log, and keeps the newest ones. All nodes take them at the same indexes, so they can
@@ -37,6 +38,8 @@ public final class StateHashes {
     private long interval;
     private long nextIndex = Long.MAX_VALUE;
     private int newestSlot;
+    private @Nullable Runnable beforeFirstStateHash;
+    private boolean isPostponed;
 
     StateHashes(final StateMachine stateMachine, final MachineCalls calls) {
         this.stateMachine = stateMachine;
@@ -53,6 +56,11 @@ public final class StateHashes {
     public void takeEvery(final long entries, final NanoClock clock, final long maxNs) {
         interval = entries;
         pace.limitTime(clock, maxNs);
+    }
+
+    /** Sets an action that runs one duty cycle before the first call of {@link StateMachine#stateHash}, whose duration is unknown. */
+    public void beforeFirstStateHash(final Runnable action) {
+        beforeFirstStateHash = action;
     }
 
     /**
@@ -111,6 +119,10 @@ public final class StateHashes {
             return;
         }
         final long hash = tryHash(appliedIndex / interval);
+        if (isPostponed) {
+            isPostponed = false;
+            return;
+        }
         if (hash != NONE) {
             newestSlot = (newestSlot + 1) % KEPT;
             indexes[newestSlot] = appliedIndex;
@@ -133,6 +145,12 @@ public final class StateHashes {
     }
 
     private long tryStateHash(final long number) {
+        if (beforeFirstStateHash != null) {
+            beforeFirstStateHash.run();
+            beforeFirstStateHash = null;
+            isPostponed = true;
+            return NONE;
+        }
         if (!pace.tryBegin(number)) {
             return NONE;
         }

@@ -29,7 +29,8 @@ public final class ThrownExceptions {
     private int[] counts = {};
 
     private int newestSlot;
-    private long knownAfterIndex;
+    private long forgottenIndex;
+    private long restoredIndex;
     private long appliedIndex;
     private boolean isCompared;
 
@@ -62,7 +63,7 @@ public final class ThrownExceptions {
             doubtCount = 0;
         }
         doubtCount++;
-        waitIndex = doubtCount >= MOST_IN_DOUBT ? index : Math.max(waitIndex, index);
+        waitIndex = doubtCount % MOST_IN_DOUBT == 0 ? index : Math.max(waitIndex, index);
     }
 
     private void remember(final long index) {
@@ -72,7 +73,7 @@ public final class ThrownExceptions {
         }
         if (indexes[newestSlot] != index) {
             newestSlot = (newestSlot + 1) % KEPT;
-            knownAfterIndex = Math.max(knownAfterIndex, indexes[newestSlot]);
+            forgottenIndex = indexes[newestSlot];
             indexes[newestSlot] = index;
             counts[newestSlot] = 0;
         }
@@ -86,7 +87,7 @@ public final class ThrownExceptions {
     /** Called when a snapshot has replaced the state. */
     void onRestored(final long index) {
         appliedIndex = index;
-        knownAfterIndex = index;
+        restoredIndex = index;
         firstInDoubt = null;
     }
 
@@ -115,6 +116,16 @@ public final class ThrownExceptions {
         return firstIndex;
     }
 
+    /** Returns the number of exceptions that are in doubt. */
+    public long doubtCount() {
+        return doubtCount;
+    }
+
+    /** Lets the node apply the entries up to an index. The state stays in doubt. */
+    public void continueTo(final long commitIndex) {
+        waitIndex = commitIndex;
+    }
+
     /**
      * Ends the doubt.
      *
@@ -133,14 +144,14 @@ public final class ThrownExceptions {
         return wasConfirmed;
     }
 
-    /** Returns whether the exceptions from this index on are known. */
-    public boolean remembers(final long index) {
-        return index > knownAfterIndex;
+    /** Returns the index of the last snapshot that was loaded, 0 for none. */
+    public long restoredIndex() {
+        return restoredIndex;
     }
 
     /** Returns the number of exceptions for a range of applied entries, including both ends, or {@link #UNKNOWN}. */
     public long countIn(final long fromIndex, final long toIndex) {
-        if (!remembers(fromIndex)) {
+        if (fromIndex <= Math.max(restoredIndex, forgottenIndex)) {
             return UNKNOWN;
         }
         long count = 0;

@@ -53,6 +53,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private final int nodeId;
     private final boolean isWitness;
     private final int repeatTicks;
+    private final int electionTicks;
     private final int mostWaitTicks;
     private final Raft raft;
     private final PeerOrigins origins;
@@ -68,11 +69,14 @@ final class ExceptionComparison implements ExceptionCountHandler {
 
     private long ticks;
     private int waitedTicks;
+    /** Ticks for which this node has waited without being the leader. */
+    private int followerTicks;
 
     ExceptionComparison(final NodeConfig config, final Raft raft, final PeerOrigins origins, final ApplyAgent apply) {
         nodeId = config.nodeId();
         isWitness = config.isOn(NodeSetting.WITNESS);
         repeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         mostWaitTicks = AvailabilityCheck.leaderWaitTicks(config);
         this.raft = raft;
         this.origins = origins;
@@ -95,14 +99,14 @@ final class ExceptionComparison implements ExceptionCountHandler {
         if (apply.isAwaitingRestore()) {
             return;
         }
-        if (question != null && !own.remembers(question.firstIndex)) {
+        if (question != null && question.firstIndex <= own.restoredIndex()) {
             // A snapshot has replaced the state that the question was about.
             question = null;
         }
         for (final Peer peer : peers) {
             answer(peer);
         }
-        if (own.isWaiting() && (question == null || question.firstIndex != own.firstIndex())) {
+        if (own.isWaiting() && (question == null || question.lastIndex != apply.appliedIndex())) {
             begin();
         }
         if (question != null && unconfirmed != null && mayContinue(question, unconfirmed) && own.isWaiting()) {
@@ -118,6 +122,11 @@ final class ExceptionComparison implements ExceptionCountHandler {
         for (final Peer peer : peers) {
             peer.isOverdue |= waitedTicks == mostWaitTicks && isAwaited(peer);
         }
+        // The answer may need an election, and the election may need a later entry that changes the members. A follower
+        // answers no commands, so it can apply that entry while in doubt.
+        if (!apply.isAwaitingRestore() && own.isWaiting() && !raft.isLeader() && ++followerTicks % electionTicks == 0) {
+            own.continueTo(raft.commitIndex());
+        }
         if (++ticks % repeatTicks == 0) {
             ask(question);
         }
@@ -130,18 +139,28 @@ final class ExceptionComparison implements ExceptionCountHandler {
     }
 
     private void begin() {
-        final long lastIndex = apply.appliedIndex();
-        question = new Question(own.firstIndex(), lastIndex, own.countIn(own.firstIndex(), lastIndex));
+        if (!isAboutTheDoubt(question)) {
+            waitedTicks = 0;
+        }
+        question = new Question(own.firstIndex(), apply.appliedIndex(), own.doubtCount());
         unconfirmed = own.first();
-        waitedTicks = 0;
+        followerTicks = 0;
         for (final Peer peer : peers) {
             peer.answer = NO_ANSWER;
         }
         ask(question);
+        announceCommit();
+    }
+
+    /** Lets the followers apply what this leader has applied, without waiting for a heartbeat. A read sends them the commit index. */
+    void announceCommit() {
         if (raft.isLeader()) {
-            // A read makes the leader send its commit index now. The followers need it to apply the entries.
             raft.requestRead();
         }
+    }
+
+    private boolean isAboutTheDoubt(final @Nullable Question asked) {
+        return asked != null && own.isInDoubt() && asked.firstIndex == own.firstIndex();
     }
 
     private void ask(final Question asked) {
@@ -194,7 +213,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
                             + ", lastIndex=" + asked.lastIndex + ", cause="
                             + cause.getClass().getName()
                             + "; the node stops, because its state differs from theirs. Remove the cause, and start the node "
-                            + (own.isWaiting()
+                            + (isAboutTheDoubt(asked)
                                     ? "again; it applies the entries again"
                                     : "with an empty data directory"),
                     cause);

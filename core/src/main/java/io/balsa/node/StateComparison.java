@@ -85,6 +85,8 @@ final class StateComparison implements StateHashHandler {
                 config.get(NodeSetting.STATE_COMPARE_ENTRIES),
                 clock,
                 TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.STATE_COMPARE_PAUSE_MS)));
+        // If the hash is slow, all nodes should pause together. Otherwise, each one is elected in turn and then pauses.
+        own.beforeFirstStateHash(exceptions::announceCommit);
     }
 
     /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */

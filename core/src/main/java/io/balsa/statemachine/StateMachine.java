@@ -69,7 +69,7 @@ public interface StateMachine extends AutoCloseable {
      *
      * <p>For invalid input, write a response, or throw a {@link CommandRejectedException} before any change. After any other exception, the
      * client gets an error. The command then counts as applied, and the changes that it has made remain. If a command throws an exception
-     * on one node, it must do so in the same way on all nodes. Otherwise the replicas differ.
+     * on one node, it must do so in the same way on all nodes. The nodes check this, and a node that throws alone stops.
      *
      * <p>Some problems affect only this node, such as a failed disk of the state machine. In that case, throw an {@link ApplyException}, which
      * stops the node. An {@link Error}, such as a lack of memory, also stops the node. So does any exception whose cause is an {@code Error} or

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.ApplyException;
@@ -145,6 +146,25 @@ class ExceptionComparisonTest {
         assertThat(cluster.node(1).failure()).hasMessageContaining("it applies the entries again");
     }
 
+    @Test
+    void shouldReplayAnExceptionWhenTheMembersOfThatTimeAreGone() {
+        start(Fault.COMMAND, Fault.COMMAND, Fault.COMMAND);
+        cluster.stop(1);
+        cluster.start(1, new Counter(Fault.COMMAND), config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 0));
+        cluster.lead(1);
+        cluster.write();
+        for (int nodeId = 2; nodeId <= SteppedCluster.SIZE; nodeId++) {
+            cluster.change(MembershipChange.builder().remove(nodeId).build());
+            cluster.stop(nodeId);
+        }
+
+        restart(1, Fault.COMMAND);
+        run(2);
+
+        assertThat(exceptions(1)).isPositive();
+        assertThat(cluster.queryLocally(1)).isEqualTo(ResponseStatus.OK);
+    }
+
     private void assertNoAlarm() {
         run(1);
         assertThat(log.linesWith("differ")).isEmpty();
@@ -160,8 +180,7 @@ class ExceptionComparisonTest {
     }
 
     private void restart(final int nodeId, final Fault fault) {
-        machines[nodeId] = new Counter();
-        machines[nodeId].fault = fault;
+        machines[nodeId] = new Counter(fault);
         cluster.stop(nodeId);
         cluster.start(nodeId, machines[nodeId], config -> {});
     }
@@ -180,9 +199,13 @@ class ExceptionComparisonTest {
 
     /** Counts sessions, commands and timers. Each command starts a timer. */
     private static final class Counter implements TimedStateMachine, SessionStateMachine {
-        private Fault fault = Fault.NONE;
+        private Fault fault;
         private long count;
         private @Nullable Timers timers;
+
+        Counter(final Fault fault) {
+            this.fault = fault;
+        }
 
         private void countUnless(final Fault place) {
             if (fault == place) {
