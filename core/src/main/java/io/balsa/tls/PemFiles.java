@@ -103,9 +103,10 @@ record PemFiles(Path certificate, Path key, Path authorities) {
             if (!read.isEmpty()) {
                 return read.toArray(Certificate[]::new);
             }
-        } catch (final GeneralSecurityException | IllegalArgumentException e) {
+        } catch (final GeneralSecurityException | RuntimeException | StackOverflowError e) {
+            // The JDK's parser is recursive, and has no limit for the depth.
             throw new IllegalArgumentException(
-                    "not a PEM file with certificates: " + setting + "=" + file + ", reason=" + e.getMessage(), e);
+                    "not a PEM file with certificates: " + setting + "=" + file + ", reason=" + e, e);
         }
         throw new IllegalArgumentException("no certificate in this file: " + setting + "=" + file);
     }
@@ -120,7 +121,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                 checkPair(read, publicKey);
                 return read;
             }
-        } catch (final GeneralSecurityException | IllegalArgumentException e) {
+        } catch (final GeneralSecurityException | RuntimeException e) {
             throw new IllegalArgumentException(
                     "the private key does not match the certificate: tls.key=" + key + ", tls.certificate="
                             + certificate + ", algorithm=" + algorithm + ", reason=" + e.getMessage(),

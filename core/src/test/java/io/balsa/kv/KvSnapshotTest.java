@@ -119,7 +119,7 @@ class KvSnapshotTest {
         return changed;
     }
 
-    private static byte[] snapshotOf(final KvHarness kv) throws IOException {
+    static byte[] snapshotOf(final KvHarness kv) throws IOException {
         final MemorySnapshot bytes = new MemorySnapshot();
         try (StateSnapshot snapshot = kv.machine.beginSnapshot()) {
             boolean more = true;

@@ -58,10 +58,10 @@ final class KvMessages {
 
     /** One operation of a transaction; one of the fields is set. */
     record RequestOp(
-            @Nullable RangeRequest requestRange,
-            @Nullable PutRequest requestPut,
-            @Nullable DeleteRangeRequest requestDeleteRange,
-            @Nullable TxnRequest requestTxn) {}
+            @Field(oneOf = true) @Nullable RangeRequest requestRange,
+            @Field(oneOf = true) @Nullable PutRequest requestPut,
+            @Field(oneOf = true) @Nullable DeleteRangeRequest requestDeleteRange,
+            @Field(oneOf = true) @Nullable TxnRequest requestTxn) {}
 
     /** Result of an operation; one of the fields is set. */
     record ResponseOp(
@@ -90,11 +90,11 @@ final class KvMessages {
             CompareResult result,
             CompareTarget target,
             byte[] key,
-            long version,
-            long createRevision,
-            long modRevision,
-            byte[] value,
-            long lease,
+            @Field(oneOf = true) long version,
+            @Field(oneOf = true) long createRevision,
+            @Field(oneOf = true) long modRevision,
+            @Field(oneOf = true) byte[] value,
+            @Field(oneOf = true) long lease,
             @Field(number = 64) byte[] rangeEnd) {}
 
     record TxnRequest(List<Compare> compare, List<RequestOp> success, List<RequestOp> failure) {}

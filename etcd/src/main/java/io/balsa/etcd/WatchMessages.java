@@ -20,9 +20,9 @@ final class WatchMessages {
 
     /** A request on the stream of a client; one of the fields is set. */
     record WatchRequest(
-            @Nullable WatchCreateRequest createRequest,
-            @Nullable WatchCancelRequest cancelRequest,
-            @Nullable WatchProgressRequest progressRequest) {}
+            @Field(oneOf = true) @Nullable WatchCreateRequest createRequest,
+            @Field(oneOf = true) @Nullable WatchCancelRequest cancelRequest,
+            @Field(oneOf = true) @Nullable WatchProgressRequest progressRequest) {}
 
     enum FilterType {
         NOPUT,

@@ -12,22 +12,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. Ownership: the messages contain copies of the input bytes.
  */
 public final class BinaryReader {
-    /** Maximum depth of nested messages, so that no request can overflow the stack. */
-    private static final int MAX_DEPTH = 256;
-
     private static final int FIXED_64 = 1;
     private static final int FIXED_32 = 5;
     private static final int MAX_SHIFT = 63;
+    private static final int MAX_FIELD_NUMBER = (1 << 29) - 1;
 
     private final byte[] bytes;
+    private final ReadLimits limits;
     private int at;
     /** Offset at which the current message ends. */
     private int end;
 
-    private int depth;
-
     private BinaryReader(final byte[] bytes) {
         this.bytes = bytes;
+        limits = new ReadLimits(bytes.length);
         end = bytes.length;
     }
 
@@ -37,23 +35,22 @@ public final class BinaryReader {
      * @throws InvalidMessageException if the bytes are not a message of this type
      */
     public static <T extends Record> T read(final MessageType<T> type, final byte[] bytes) {
-        return new BinaryReader(bytes).readMessage(type);
+        return new BinaryReader(bytes).readMessage(type, type.defaults());
     }
 
-    private <T extends Record> T readMessage(final MessageType<T> type) {
-        final @Nullable Object[] values = type.defaults();
+    private <T extends Record> T readMessage(final MessageType<T> type, final @Nullable Object[] values) {
         while (at < end) {
             final long tag = readVarint();
             final int wireType = (int) tag & 7;
-            final int number = (int) (tag >>> 3);
-            final int position = number <= 0 ? -1 : type.position(number);
-            if (number <= 0) {
+            final long number = tag >>> 3;
+            if (number == 0 || number > MAX_FIELD_NUMBER) {
                 throw new InvalidMessageException("bad field number: type=" + type.name() + ", number=" + number);
             }
+            final int position = type.position((int) number);
             if (position < 0) {
                 skip(wireType);
             } else {
-                values[position] = readField(type.fields[position], wireType, values[position]);
+                type.set(values, position, readField(type.fields[position], wireType, values[position]));
             }
         }
         return type.create(values);
@@ -62,18 +59,20 @@ public final class BinaryReader {
     private Object readField(final MessageField field, final int wireType, final @Nullable Object before) {
         if (!field.isRepeated) {
             checkWireType(field, wireType);
-            return readValue(field);
+            return readValue(field, before);
         }
         final List<Object> list = before instanceof ArrayList<?> started ? elements(started) : new ArrayList<>();
         if (wireType == BinaryWriter.LENGTH_PREFIXED && field.kind.wireType != wireType) {
             final int outerEnd = enter();
             while (at < end) {
-                list.add(readValue(field));
+                limits.countElement();
+                list.add(readValue(field, null));
             }
             end = outerEnd;
         } else {
             checkWireType(field, wireType);
-            list.add(readValue(field));
+            limits.countElement();
+            list.add(readValue(field, null));
         }
         return list;
     }
@@ -89,7 +88,8 @@ public final class BinaryReader {
         }
     }
 
-    private Object readValue(final MessageField field) {
+    /** @param before the value so far; if a message occurs twice in a field that is not a list, the second one continues the first */
+    private Object readValue(final MessageField field, final @Nullable Object before) {
         return switch (field.kind) {
             case LONG -> readVarint();
             case INT -> (int) readVarint();
@@ -105,11 +105,11 @@ public final class BinaryReader {
             }
             case MESSAGE -> {
                 final int outerEnd = enter();
-                if (++depth > MAX_DEPTH) {
-                    throw new InvalidMessageException("too many nested messages: limit=" + MAX_DEPTH);
-                }
-                final Object message = readMessage(field.messageType());
-                depth--;
+                final MessageType<?> type = field.messageType();
+                limits.enterMessage();
+                final Object message =
+                        readMessage(type, before instanceof Record start ? type.values(start) : type.defaults());
+                limits.leaveMessage();
                 end = outerEnd;
                 yield message;
             }

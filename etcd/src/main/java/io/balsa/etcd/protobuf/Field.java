@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Overrides the protobuf field number or name of a record component, or marks it as unsigned. By default, the number of a field is the
- * position of its component, starting at 1. The default name is the name of the component in snake case.
+ * Overrides the protobuf field number or name of a record component, or marks it as unsigned or as an alternative. By default, the
+ * number of a field is the position of its component, starting at 1.
+ * The default name is the name of the component in snake case.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
@@ -20,4 +21,7 @@ public @interface Field {
 
     /** Whether a {@code long} is unsigned. This matters only for JSON. */
     boolean unsigned() default false;
+
+    /** Whether the field belongs to the {@code oneof} of its message. Of these fields, a reader keeps only the last one that it finds. */
+    boolean oneOf() default false;
 }

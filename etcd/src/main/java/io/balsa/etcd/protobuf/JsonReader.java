@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +17,23 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class JsonReader {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** The factory remembers thousands of names for later parsers, so long names could fill the heap. */
+    private static final int MAX_NAME_LENGTH = 256;
 
-    private JsonReader() {}
+    private static final int MAX_QUOTED_LENGTH = 100;
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(MAX_NAME_LENGTH)
+                    .build())
+            .build();
+
+    private final JsonParser json;
+    private final ReadLimits limits;
+
+    private JsonReader(final JsonParser json, final ReadLimits limits) {
+        this.json = json;
+        this.limits = limits;
+    }
 
     /**
      * Reads a message. An empty text is an empty message.
@@ -32,7 +47,7 @@ public final class JsonReader {
             if (first == null) {
                 return type.create(type.defaults());
             }
-            final T message = readMessage(json, type);
+            final T message = new JsonReader(json, new ReadLimits(text.length)).readMessage(type);
             if (json.nextToken() != null) {
                 throw new InvalidMessageException("unexpected text after the JSON message: type=" + type.name());
             }
@@ -42,10 +57,9 @@ public final class JsonReader {
         }
     }
 
-    private static <T extends Record> T readMessage(final JsonParser json, final MessageType<T> type)
-            throws IOException {
+    private <T extends Record> T readMessage(final MessageType<T> type) throws IOException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw new InvalidMessageException("not an object: type=" + type.name() + ", found=" + json.getText());
+            throw new InvalidMessageException("not an object: type=" + type.name() + ", found=" + found());
         }
         final @Nullable Object[] values = type.defaults();
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -57,53 +71,59 @@ public final class JsonReader {
                 json.skipChildren();
             } else {
                 final MessageField field = type.fields[position];
-                values[position] = field.isRepeated ? readList(json, field) : readValue(json, field);
+                type.set(values, position, field.isRepeated ? readList(field) : readValue(field));
             }
         }
         return type.create(values);
     }
 
-    private static List<Object> readList(final JsonParser json, final MessageField field) throws IOException {
+    private List<Object> readList(final MessageField field) throws IOException {
         if (json.currentToken() != JsonToken.START_ARRAY) {
-            throw bad(json, field);
+            throw bad(field);
         }
         final List<Object> list = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            list.add(readValue(json, field));
+            limits.countElement();
+            list.add(readValue(field));
         }
         return list;
     }
 
-    private static Object readValue(final JsonParser json, final MessageField field) throws IOException {
+    private Object readValue(final MessageField field) throws IOException {
         return switch (field.kind) {
-            case LONG -> readLong(json, field);
-            case INT -> (int) readLong(json, field);
+            case LONG -> readLong(field);
+            case INT -> (int) readLong(field);
             case BOOLEAN -> {
                 if (!json.currentToken().isBoolean()) {
-                    throw bad(json, field);
+                    throw bad(field);
                 }
                 yield json.getBooleanValue();
             }
-            case ENUM -> readConstant(json, field);
-            case STRING -> readString(json, field);
-            case BYTES -> readBytes(readString(json, field), field);
-            case MESSAGE -> readMessage(json, MessageType.of(field.type.asSubclass(Record.class)));
+            case ENUM -> readConstant(field);
+            case STRING -> readString(field);
+            case BYTES -> readBytes(readString(field), field);
+            case MESSAGE -> {
+                limits.enterMessage();
+                final Object message = readMessage(field.messageType());
+                limits.leaveMessage();
+                yield message;
+            }
         };
     }
 
-    private static long readLong(final JsonParser json, final MessageField field) throws IOException {
+    private long readLong(final MessageField field) throws IOException {
         if (json.currentToken() != JsonToken.VALUE_NUMBER_INT && json.currentToken() != JsonToken.VALUE_STRING) {
-            throw bad(json, field);
+            throw bad(field);
         }
         final String text = json.getText();
         try {
             return field.isUnsigned ? Long.parseUnsignedLong(text) : Long.parseLong(text);
         } catch (final NumberFormatException e) {
-            throw bad(json, field);
+            throw bad(field);
         }
     }
 
-    private static Object readConstant(final JsonParser json, final MessageField field) throws IOException {
+    private Object readConstant(final MessageField field) throws IOException {
         final boolean isNumber = json.currentToken() == JsonToken.VALUE_NUMBER_INT;
         for (final Object constant : field.constants) {
             if (isNumber
@@ -112,12 +132,12 @@ public final class JsonReader {
                 return constant;
             }
         }
-        throw bad(json, field);
+        throw bad(field);
     }
 
-    private static String readString(final JsonParser json, final MessageField field) throws IOException {
+    private String readString(final MessageField field) throws IOException {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
-            throw bad(json, field);
+            throw bad(field);
         }
         return json.getText();
     }
@@ -133,7 +153,12 @@ public final class JsonReader {
         }
     }
 
-    private static InvalidMessageException bad(final JsonParser json, final MessageField field) throws IOException {
-        return new InvalidMessageException("bad value: field=" + field.name + ", found=" + json.getText());
+    private InvalidMessageException bad(final MessageField field) throws IOException {
+        return new InvalidMessageException("bad value: field=" + field.name + ", found=" + found());
+    }
+
+    private String found() throws IOException {
+        final String text = json.getText();
+        return text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
     }
 }

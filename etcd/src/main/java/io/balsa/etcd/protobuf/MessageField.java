@@ -18,6 +18,7 @@ final class MessageField {
     final FieldKind kind;
     final boolean isRepeated;
     final boolean isUnsigned;
+    final boolean isOneOf;
     /** Value to use if a received message does not contain this field. */
     final @Nullable Object defaultValue;
     /** Java type of the value. For a repeated field, the type of its elements. */
@@ -41,6 +42,7 @@ final class MessageField {
         name = field == null || field.name().isEmpty() ? snakeCase(component.getName()) : field.name();
         camelName = component.getName();
         isUnsigned = field != null && field.unsigned();
+        isOneOf = field != null && field.oneOf();
         isRepeated = component.getType() == List.class;
         type = isRepeated
                 ? (Class<?>) ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]

@@ -97,6 +97,28 @@ public final class MessageType<T extends Record> {
         return positionsByName.getOrDefault(name, -1);
     }
 
+    /** Returns the values of a message, in the order of the fields. */
+    @Nullable
+    Object[] values(final Record message) {
+        final @Nullable Object[] values = defaults();
+        for (int i = 0; i < fields.length; i++) {
+            values[i] = fields[i].get(message);
+        }
+        return values;
+    }
+
+    /** Sets the value of a field. A field of the {@code oneof} resets its alternatives. */
+    void set(final @Nullable Object[] values, final int position, final Object value) {
+        if (fields[position].isOneOf) {
+            for (int i = 0; i < fields.length; i++) {
+                if (fields[i].isOneOf) {
+                    values[i] = defaults[i];
+                }
+            }
+        }
+        values[position] = value;
+    }
+
     /** Creates a message from the values of its fields. */
     T create(final @Nullable Object[] values) {
         try {
