@@ -55,7 +55,8 @@ final class DatabaseExport {
      * @param spareBytes space to leave free on the disk
      * @throws IOException if no folder can take the files
      */
-    static ScratchFile write(final StoreAccess access, final List<Path> folders, final long spareBytes) throws IOException {
+    static ScratchFile write(final StoreAccess access, final List<Path> folders, final long spareBytes)
+            throws IOException {
         final List<String> causes = new ArrayList<>();
         for (final Path folder : folders) {
             try (ScratchFile unsorted = new ScratchFile(folder, spareBytes)) {
@@ -146,7 +147,8 @@ final class DatabaseExport {
         while (lease != null) {
             final EntrySorter.Entry next = leases.next();
             if (next == null || next.number() != lease.number()) {
-                bucket.add(ByteBuffer.allocate(Long.BYTES).putLong(lease.number()).array(), lease.value());
+                bucket.add(
+                        ByteBuffer.allocate(Long.BYTES).putLong(lease.number()).array(), lease.value());
             }
             lease = next;
         }

@@ -27,7 +27,12 @@ final class StoreScans implements AutoCloseable {
     private final HistoryHolds history;
     private final Semaphore places = new Semaphore(MAX_SCANS);
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory("balsa-etcd-scans", true));
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("balsa-etcd-scans", true));
 
     /** The work of one call. It ends early if its thread is interrupted. */
     interface Scan {
@@ -80,7 +85,10 @@ final class StoreScans implements AutoCloseable {
 
     /** Returns the error for the client of a scan that failed because of this node. */
     static StatusRuntimeException failure(final Throwable cause) {
-        return Status.INTERNAL.withDescription("balsa: cannot read the whole store: " + cause).withCause(cause).asRuntimeException();
+        return Status.INTERNAL
+                .withDescription("balsa: cannot read the whole store: " + cause)
+                .withCause(cause)
+                .asRuntimeException();
     }
 
     @Override

@@ -105,7 +105,8 @@ final class SnapshotTest {
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
                 ScratchFile file = DatabaseExport.write(store, List.of(missing, folder), 0)) {
             assertThat(file.length()).isPositive();
-            assertThatThrownBy(() -> DatabaseExport.write(store, List.of(missing), 0)).hasMessageContainingAll(missing.toString(), "java.io.tmpdir");
+            assertThatThrownBy(() -> DatabaseExport.write(store, List.of(missing), 0))
+                    .hasMessageContainingAll(missing.toString(), "java.io.tmpdir");
         }
     }
 
@@ -129,9 +130,7 @@ final class SnapshotTest {
 
             try (ScratchFile file = DatabaseExport.write(endsTheLease, List.of(folder), 0)) {
                 // Only the key of a lease has its id as eight bytes. A record has it as a varint.
-                assertThat(file.read(0, (int) file.length()))
-                        .asHexString()
-                        .contains(Long.toHexString(LEASE_ID));
+                assertThat(file.read(0, (int) file.length())).asHexString().contains(Long.toHexString(LEASE_ID));
             }
         }
     }
@@ -156,17 +155,21 @@ final class SnapshotTest {
             });
 
             final CompletableFuture<ContentHash> hash = new CompletableFuture<>();
-            scans.start(CompletableFuture.completedFuture(true), hash, () -> hash.complete(ContentHash.of(disturbed, 0)));
+            scans.start(
+                    CompletableFuture.completedFuture(true), hash, () -> hash.complete(ContentHash.of(disturbed, 0)));
 
             assertThat(hash.get()).isEqualTo(undisturbed);
             assertThat(queries).hasValueGreaterThan(12);
-            assertThatThrownBy(() -> ContentHash.of(store, node.store().revision() - 2)).hasMessageContaining("compacted");
+            assertThatThrownBy(() -> ContentHash.of(store, node.store().revision() - 2))
+                    .hasMessageContaining("compacted");
         }
     }
 
     private static void putAndCompact(final StoreAccess store, final int key) {
         final KvTxn put = KvTxn.create().then(KvPut.of(new byte[] {(byte) key}, new byte[1_000_000]));
-        store.command(KvHistory.compact(KvResponses.revision(store.command(put.toCommand()).join()))).join();
+        store.command(KvHistory.compact(
+                        KvResponses.revision(store.command(put.toCommand()).join())))
+                .join();
     }
 
     /** Runs an action before each query. */

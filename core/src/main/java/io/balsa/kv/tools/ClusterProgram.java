@@ -309,7 +309,8 @@ public final class ClusterProgram {
 
     private static ClusterException noCluster(final Path place) {
         if (OwnerOnly.isClosed(place)) {
-            return new ClusterException("permission denied: dir=" + place + "; run this command as the user who started the cluster");
+            return new ClusterException(
+                    "permission denied: dir=" + place + "; run this command as the user who started the cluster");
         }
         return new ClusterException("no cluster here: dir=" + place
                 + "; start one with: cluster start, or name a running one with --dir or --at");

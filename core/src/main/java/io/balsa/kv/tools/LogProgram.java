@@ -255,7 +255,8 @@ public final class LogProgram {
             return path;
         }
         if (OwnerOnly.isClosed(path)) {
-            throw new IllegalArgumentException("permission denied: dir=" + path + "; run this command as the user of the node");
+            throw new IllegalArgumentException(
+                    "permission denied: dir=" + path + "; run this command as the user of the node");
         }
         final Path below = path.resolve("data");
         throw new IllegalArgumentException("not the data directory of a node: dir=" + path + "; "

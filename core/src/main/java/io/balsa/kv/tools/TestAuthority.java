@@ -85,7 +85,9 @@ public final class TestAuthority {
                 all.addAll(List.of(options));
                 generate(name, all);
                 try (OutputStream out = OwnerOnly.replace(key)) {
-                    out.write(pem("PRIVATE KEY", load().getKey(name, PASSWORD.toCharArray()).getEncoded()));
+                    out.write(pem(
+                            "PRIVATE KEY",
+                            load().getKey(name, PASSWORD.toCharArray()).getEncoded()));
                 }
                 export(name, certificate);
             }
