@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "store",
         description = "Sends every kind of request to a small and a large key-value store, and shows time, longest step"
-                + " and memory. Takes about a minute, and needs 4.5 GB for five million keys.",
+                + " and memory. Takes one or two minutes, and needs 4 GB for five million keys.",
         footer = {"", StoreCommand.LEGEND},
         mixinStandardHelpOptions = true)
 final class StoreCommand implements Callable<Integer> {

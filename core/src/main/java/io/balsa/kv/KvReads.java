@@ -17,7 +17,7 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
 final class KvReads {
-    /** Visits after which a read is deferred, or a slice ends. They take about a millisecond. */
+    /** Visits after which a read is deferred, or a slice ends. They take a few milliseconds at most. */
     static final int STEP_VISITS = 16_384;
     /** Comparing or copying this many bytes counts as one visit. */
     static final int BYTES_PER_VISIT = 256;

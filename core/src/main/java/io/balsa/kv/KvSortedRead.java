@@ -54,8 +54,13 @@ final class KvSortedRead implements RevisionSearch.Ranking {
     /** Omits a record, and all records that are sorted before it. */
     void startAfter(final RecordView entry, final Selection selection) {
         after = candidate(entry);
-        final long least = sign > 0 ? after.rank : 0;
-        final long most = sign > 0 ? Long.MAX_VALUE : -after.rank;
+        narrow(selection, after, sign > 0);
+    }
+
+    /** In a sort by revision, omits the lower or the higher revisions, so that the cursor can skip their pages. */
+    private void narrow(final Selection selection, final Candidate bound, final boolean omitsLower) {
+        final long least = omitsLower ? sign * bound.rank : 0;
+        final long most = omitsLower ? Long.MAX_VALUE : sign * bound.rank;
         if (sort == KvSort.CREATE_REVISION) {
             selection.createdIn(least, most);
         } else if (sort == KvSort.MOD_REVISION) {
@@ -85,6 +90,9 @@ final class KvSortedRead implements RevisionSearch.Ranking {
                     return false;
                 }
                 keep(cursor.record());
+                if (omitted != null) {
+                    narrow(selection, omitted, sign < 0);
+                }
             }
         }
         return !cursor.isPaused();

@@ -107,6 +107,30 @@ class KvLargeReadsTest {
     }
 
     @Test
+    void shouldFindTheOldestKeyInAShortStepWhileAQueueIsEmptied() {
+        try (LargeStore store = filled(HistoryLimits.NOTHING, 10_000)) {
+            for (int i = 0; i < 10_000; i++) {
+                final int oldest = i * 7919 % 10_000;
+                if (i % 50 == 0) {
+                    assertThat(store.client
+                                    .read(all().sortedBy(KvSort.CREATE_REVISION, false)
+                                            .limit(1))
+                                    .records())
+                            .extracting(KvRecord::key)
+                            .containsExactly(key(oldest));
+                } else if (i % 50 == 25) {
+                    final KvCompare newer =
+                            KvCompare.number(KvRange.all(), Property.CREATE_REVISION, Relation.GREATER, i + 1);
+                    assertThat(store.client.transact(KvTxn.create().when(newer)).isThen())
+                            .isTrue();
+                }
+                store.delete(oldest, oldest + 1);
+            }
+            assertThat(store.mostVisits).isLessThan(FEW_VISITS);
+        }
+    }
+
+    @Test
     void shouldShowTheMiddleOfATransactionWhenAReadIsDeferredWithoutHistory() {
         try (LargeStore store = filled(HistoryLimits.NOTHING, 5_000)) {
             final KvRead highest = all().sortedBy(KvSort.VALUE, true).limit(1);

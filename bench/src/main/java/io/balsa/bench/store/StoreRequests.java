@@ -35,7 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class StoreRequests {
     /** Approximate memory of a key with its history, in bytes. */
-    public static final int BYTES_PER_KEY = 900;
+    public static final int BYTES_PER_KEY = 800;
 
     private static final int VALUE_BYTES = 256;
     private static final long SCATTER_PRIME = 2_654_435_761L;
@@ -189,6 +189,11 @@ public final class StoreRequests {
                 "delete the oldest key",
                 many,
                 i -> store.command(plain(KvRequestLayout.DELETE, scattered(many + i), NONE)));
+        final KvCompare exists = KvCompare.number(ALL, Property.CREATE_REVISION, Relation.GREATER, 0);
+        measure(
+                "txn: condition after the deletes",
+                1,
+                i -> transact(KvTxn.create().when(exists)));
         final int batch = KvDelete.MAX_KEYS;
         measure(
                 "delete up to 50,000 keys",

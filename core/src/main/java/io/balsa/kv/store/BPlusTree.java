@@ -199,7 +199,6 @@ public final class BPlusTree implements AutoCloseable {
             summaries.onReplacing(path, payload, head);
             LeafEntry.put(leaf, payload, head, valueLength, chain);
             leaf.putBytes(payload + LeafEntry.HEADER_LENGTH, value, valueOffset, inlineLength);
-            summaries.onChangeEnd(balance.root());
             found = false;
             return;
         }
@@ -377,7 +376,6 @@ public final class BPlusTree implements AutoCloseable {
     /** Ends a change: merges pages that are now less than half full. */
     private void endChange() {
         balance.merge(path);
-        summaries.onChangeEnd(balance.root());
         found = false;
     }
 

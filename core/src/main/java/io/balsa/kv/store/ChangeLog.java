@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -45,7 +46,9 @@ final class ChangeLog {
 
     private final PageArena arena;
     /** Ring buffer with the summary of each page, indexed by page number. */
-    private ChangePage[] pages = newPages(16);
+    private ChangePage[] pages = new ChangePage[16];
+    /** Summaries of released pages, for reuse. */
+    private final ArrayDeque<ChangePage> spares = new ArrayDeque<>();
     /** Page numbers. They start at 1, so that no change has the place {@link #NONE}. */
     private long oldest = 1;
 
@@ -60,14 +63,6 @@ final class ChangeLog {
 
     ChangeLog(final PageArena arena) {
         this.arena = arena;
-    }
-
-    private static ChangePage[] newPages(final int count) {
-        final ChangePage[] pages = new ChangePage[count];
-        for (int i = 0; i < count; i++) {
-            pages[i] = new ChangePage();
-        }
-        return pages;
     }
 
     /**
@@ -122,11 +117,7 @@ final class ChangeLog {
         if (end - oldest == pages.length) {
             grow();
         }
-        if (frozen != null && !frozen.isReleased()) {
-            pages[(int) end & (pages.length - 1)] = new ChangePage();
-        } else {
-            frozen = null;
-        }
+        pages[(int) end & (pages.length - 1)] = spares.isEmpty() ? new ChangePage() : spares.pop();
         page(end).open(arena.allocate(), bytesSoFar, memorySoFar);
         memorySoFar += PageLayout.PAGE_LENGTH;
         end++;
@@ -222,6 +213,10 @@ final class ChangeLog {
     /** Frees the memory of the oldest page. The page must already be discarded from the history. */
     void release() {
         arena.free(page(oldest).id);
+        if (frozen == null || frozen.isReleased()) {
+            frozen = null;
+            spares.push(page(oldest));
+        }
         oldest++;
     }
 
@@ -355,11 +350,9 @@ final class ChangeLog {
     }
 
     private void grow() {
-        final ChangePage[] grown = new ChangePage[2 * pages.length];
-        for (long number = oldest; number < end; number++) {
-            grown[(int) (number + pages.length) & (grown.length - 1)] = new ChangePage();
-            grown[(int) number & (grown.length - 1)] = page(number);
-        }
+        final ChangePage[] grown = Arrays.copyOf(pages, 2 * pages.length);
+        // The new index of a page is in one of the two halves.
+        System.arraycopy(pages, 0, grown, pages.length, pages.length);
         pages = grown;
     }
 }

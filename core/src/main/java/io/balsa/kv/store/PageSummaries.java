@@ -46,8 +46,8 @@ final class PageSummaries {
         block[at + MAX_MOD] = Math.max(block[at + MAX_MOD], mod);
     }
 
-    void raiseMod(final int id, final long mod) {
-        block(id)[at(id) + MAX_MOD] = Math.max(maxMod(id), mod);
+    void maxMod(final int id, final long mod) {
+        block(id)[at(id) + MAX_MOD] = mod;
     }
 
     void remove(final int id) {

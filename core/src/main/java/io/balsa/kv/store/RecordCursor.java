@@ -111,7 +111,7 @@ public final class RecordCursor {
         return correction
                 + current.tree
                         .summaries()
-                        .of(current.tree.balance().root(), range, visits)
+                        .of(current.tree.balance().root(), range, false, visits)
                         .count();
     }
 

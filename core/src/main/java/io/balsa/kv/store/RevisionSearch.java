@@ -57,7 +57,6 @@ public final class RevisionSearch {
 
     private void addRoot(final TreeWalk walk) {
         final TreeRoot root = walk.tree.balance().root();
-        walk.tree.summaries().tighten(root);
         if (walk.select(selection, cursor.revision())) {
             queue.add(new Subtree(rank(walk, root.pageId()), new byte[0], walk, root.pageId()));
         }
@@ -66,6 +65,10 @@ public final class RevisionSearch {
     private void open(final Subtree subtree, final Ranking ranking) {
         final TreeWalk walk = subtree.walk;
         final DirectBuffer page = walk.tree.pages().page(subtree.id);
+        if (walk.tree.summaries().pages().isLoose(subtree.id)) {
+            // Otherwise the outdated bounds would mislead every later search, too.
+            walk.tree.summaries().compute(subtree.id);
+        }
         final int first = selection.from.positionIn(page);
         final int last = selection.to.positionIn(page);
         if (PageLayout.level(page) == 0) {

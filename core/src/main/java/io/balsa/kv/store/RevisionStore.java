@@ -119,8 +119,7 @@ public final class RevisionStore implements AutoCloseable {
 
     /** Returns the exact summary of the current records in a range. It is valid until the next read or change. */
     public Summary summarize(final Selection range) {
-        current.summaries().tighten(current.balance().root());
-        return current.summaries().of(current.balance().root(), range, visits);
+        return current.summaries().of(current.balance().root(), range, true, visits);
     }
 
     /**

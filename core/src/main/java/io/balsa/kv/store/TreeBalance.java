@@ -164,7 +164,7 @@ final class TreeBalance {
             PageLayout.putChild(left, payload, PageLayout.leftmost(right));
         }
         cells.append(left, right, 0);
-        summaries.compute(child(parent, separator));
+        summaries.onMerged(child(parent, separator), rightId);
         SlottedPage.remove(parent, separator);
         arena.free(rightId);
     }
