@@ -104,6 +104,11 @@ final class TimerBuckets {
         return timers.getLong(2L * place + 1);
     }
 
+    /** Reads the memory that finding and removing a timer need. The result has no meaning. */
+    long prefetch(final int place) {
+        return idAt(place) + get(place / PLACES_PER_CHUNK, USED);
+    }
+
     int count(final int bucket) {
         return counts[bucket];
     }

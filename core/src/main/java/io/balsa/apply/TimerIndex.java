@@ -20,8 +20,8 @@ final class TimerIndex {
 
     private static final int NONE = TimerBuckets.NONE;
     private static final int INITIAL_CHAINS = PagedArray.PAGE_LENGTH / Integer.BYTES;
-    /** Ids that differ only in this many low bits have neighbouring chains. */
-    private static final int NEIGHBOUR_BITS = 12;
+    /** Ids that differ only in this many low bits have neighbouring chains. In the smallest table, up to 64 of them share a chain. */
+    private static final int NEIGHBOUR_BITS = 20;
 
     private final TimerBuckets buckets;
     /** Clients may choose the ids. Without the seed, they could put all timers into one chain. No result depends on the seed. */
@@ -89,7 +89,7 @@ final class TimerIndex {
         long sum = 0;
         for (int i = 0; i < count; i++) {
             final int place = Math.max(0, firstPlaces[i]);
-            sum += buckets.idAt(place) + next.getInt(place);
+            sum += buckets.prefetch(place) + next.getInt(place);
         }
         prefetched = sum;
     }
