@@ -68,6 +68,11 @@ public final class RoundTrip {
             return otherClass(before, after);
         }
         if (before instanceof Map<?, ?> map && after instanceof Map<?, ?> other) {
+            if (!isOrdered(map) && other.keySet().equals(map.keySet())) {
+                // Pair the values by their keys. A search for each entry would take quadratic time.
+                return compareElements(
+                        map.values(), map.keySet().stream().map(other::get).toList(), true);
+            }
             return compareElements(map.entrySet(), other.entrySet(), isOrdered(map));
         }
         if (before instanceof Collection<?> elements && after instanceof Collection<?> other) {
@@ -167,7 +172,7 @@ public final class RoundTrip {
     }
 
     private static boolean isOrdered(final Object value) {
-        return value instanceof Map || value instanceof Set
+        return (value instanceof Map || value instanceof Set)
                 ? isSorted(value) || value.getClass() == LinkedHashMap.class || value instanceof LinkedHashSet
                 : !(value instanceof PriorityQueue);
     }

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.std.CollectionDeserializer;
+import com.fasterxml.jackson.databind.deser.std.ContainerDeserializerBase;
 import com.fasterxml.jackson.databind.deser.std.MapDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
@@ -109,6 +111,11 @@ final class InitialCollections extends BeanDeserializerModifier {
         return target;
     }
 
+    /** Returns whether elements may refer to later objects. Jackson adds such elements later, so a copy would lack them. */
+    private static boolean hasReferences(final @Nullable JsonDeserializer<?> elements) {
+        return elements != null && elements.getObjectIdReader() != null;
+    }
+
     private static Object[] elements(final Object container) {
         return (container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container).toArray();
     }
@@ -146,8 +153,9 @@ final class InitialCollections extends BeanDeserializerModifier {
 
         /** Returns the factory for the declared type, or null if Jackson decodes this field in a special way. */
         private @Nullable ValueInstantiator declaredKind() {
-            return getValueDeserializer() instanceof ValueInstantiator.Gettable reader
+            return getValueDeserializer() instanceof ContainerDeserializerBase<?> reader
                             && GENERAL.contains(reader.getClass())
+                            && !hasReferences(reader.getContentDeserializer())
                             && reader.getValueInstantiator().canCreateUsingDefault()
                     ? reader.getValueInstantiator()
                     : null;

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.balsa.typed.Codec;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -207,6 +209,20 @@ class JacksonRoundTripTest {
         assertThat(codec.encode(codec.decode("{}".getBytes(UTF_8))))
                 .asString(UTF_8)
                 .isEqualTo("{\"seats\":2}");
+    }
+
+    @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+    static final class Person {
+        final Set<Person> friends = new LinkedHashSet<>();
+    }
+
+    @Test
+    void shouldKeepReferencesToLaterObjects() {
+        final byte[] json = "[{\"@id\":1,\"friends\":[2]},{\"@id\":2}]".getBytes(UTF_8);
+
+        final Person[] persons = JacksonCodec.of(Person[].class).decode(json);
+
+        assertThat(persons[0].friends).containsExactly(persons[1]);
     }
 
     record Vague(Object any, Map<String, Long> map, Set<String> set) {}
