@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.KvCompare.Property;
 import io.balsa.kv.KvCompare.Relation;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.statemachine.StateSnapshot;
+import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -257,6 +260,40 @@ class KvLargeReadsTest {
                             .with(KvItemLayout.SLICE)
                             .toQuery()))
                     .startsWith(KvStatus.MALFORMED.code());
+        }
+    }
+
+    /** A snapshot shares the summaries of the history's pages with the store. */
+    @Test
+    void shouldWriteTheOldHistoryWhenItsPagesAreReleasedDuringASnapshot() throws IOException {
+        final HistoryLimits limits = new HistoryLimits(1_500, Long.MAX_VALUE, Long.MAX_VALUE);
+        try (LargeStore store = filled(limits, 2_500); KvHarness loaded = new KvHarness()) {
+            final long hash = store.kv.machine.stateHash();
+            final MemorySnapshot bytes = new MemorySnapshot();
+            try (StateSnapshot snapshot = store.kv.machine.beginSnapshot()) {
+                change(store, new Random(1), 3_000);
+                for (boolean more = true; more; ) {
+                    more = snapshot.write(bytes);
+                }
+            }
+            loaded.machine.loadSnapshot(bytes.source());
+            assertThat(loaded.machine.stateHash()).isEqualTo(hash);
+        }
+    }
+
+    @Test
+    void shouldNotReportCompactedChangesAsUsedBeforeTheyAreReleased() {
+        try (LargeStore store = new LargeStore(HistoryLimits.EVERYTHING)) {
+            for (int i = 0; i < 2_000; i++) {
+                store.put(0, new byte[i % 7 * 1_000]);
+            }
+            store.client.compact(store.revision);
+            final long reported = store.client.state().usedBytes();
+            assertThat(store.kv.machine.parts().store.usedBytes()).isGreaterThan(10 * reported);
+            for (int i = 0; i < 500; i++) {
+                store.kv.machine.parts().store.release(true);
+            }
+            assertThat(store.kv.machine.parts().store.usedBytes()).isEqualTo(reported);
         }
     }
 
