@@ -42,6 +42,8 @@ final class KvLeases {
      * batches, the node answers the other members. Without these breaks, the leader could lose leadership.
      */
     private static final int KEYS_AT_ONCE = 10_000;
+    /** Maximum number of leases or keys in a response. Each needs a search, so filling a large response would take too long. */
+    private static final int MOST_LISTED = 3_000;
     /**
      * Key in the store's system map. The entry holds the total time for which leases were paused (the lost time), in milliseconds. This
      * number is stored in the version field.
@@ -218,7 +220,7 @@ final class KvLeases {
         int count = 0;
         key.putBytes(0, request.buffer(), request.valueOffset(), request.valueLength());
         int length = leases.nextKey(id, key, request.valueLength());
-        while (length > 0 && Integer.BYTES + length <= response.capacity() - at) {
+        while (length > 0 && count < MOST_LISTED && Integer.BYTES + length <= response.capacity() - at) {
             buffer.putInt(at, length, ORDER);
             buffer.putBytes(at + Integer.BYTES, key, 0, length);
             at += Integer.BYTES + length;
@@ -236,7 +238,7 @@ final class KvLeases {
         final int fitting = (response.capacity() - KvLeaseLayout.BODY) / (3 * Long.BYTES);
         int count = 0;
         long id = leases.nextId(number(request, 0));
-        while (id != 0 && count < fitting) {
+        while (id != 0 && count < Math.min(fitting, MOST_LISTED)) {
             put(response, 3 * count, id);
             put(response, 3 * count + 1, leases.ttlMs(id));
             put(response, 3 * count + 2, remainingMs(id));

@@ -267,7 +267,8 @@ class KvLargeReadsTest {
     @Test
     void shouldWriteTheOldHistoryWhenItsPagesAreReleasedDuringASnapshot() throws IOException {
         final HistoryLimits limits = new HistoryLimits(1_500, Long.MAX_VALUE, Long.MAX_VALUE);
-        try (LargeStore store = filled(limits, 2_500); KvHarness loaded = new KvHarness()) {
+        try (LargeStore store = filled(limits, 2_500);
+                KvHarness loaded = new KvHarness()) {
             final long hash = store.kv.machine.stateHash();
             final MemorySnapshot bytes = new MemorySnapshot();
             try (StateSnapshot snapshot = store.kv.machine.beginSnapshot()) {
@@ -294,6 +295,23 @@ class KvLargeReadsTest {
                 store.kv.machine.parts().store.release(true);
             }
             assertThat(store.kv.machine.parts().store.usedBytes()).isEqualTo(reported);
+        }
+    }
+
+    @Test
+    void shouldListLeasesAndTheirKeysInPartsEvenIfAllWouldFit() {
+        final KvHarness kv = new KvHarness(1 << 20);
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        try (KvClient client = KvHistoryTest.clientOf(kv)) {
+            for (int i = 1; i <= 4_000; i++) {
+                kv.apply(KvLeaseLayout.grant(i, 10_000));
+                client.transact(KvTxn.create().then(KvPut.of(key(i), VALUE).lease(1)));
+            }
+            for (final byte[] query : List.of(KvLeaseLayout.leases(0), KvLeaseLayout.lease(1, new byte[0]))) {
+                assertThat(kv.query(new UnsafeBuffer(query), 0, query.length)).isEqualTo(KvStatus.OK);
+                assertThat(KvLeaseLayout.hasMore(kv.responseBytes())).isTrue();
+            }
+            assertThat(client.leases()).hasSize(4_000);
         }
     }
 
