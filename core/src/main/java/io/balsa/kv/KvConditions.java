@@ -50,27 +50,39 @@ final class KvConditions {
             final boolean exists = cursor.find(condition.buffer(), condition.keyOffset(), condition.keyLength());
             return exists ? holds(condition, cursor.record()) : holdsWithoutKey(condition);
         }
-        final Summary range = store.summarize(condition.range(selection));
+        final Summary range = store.summarize(condition.range(selection), false);
         if (range.count() == 0) {
             return holdsWithoutKey(condition);
         }
         return switch (property(condition)) {
-            case CREATE_REVISION ->
-                holdsFor(condition, range.minCreate())
-                        && holdsFor(condition, range.maxCreate())
-                        && holdsBetween(condition, range.minCreate(), range.maxCreate());
-            case MOD_REVISION ->
-                holdsFor(condition, range.maxMod()) && holdsBetween(condition, range.minCreate(), range.maxMod());
-            case CHANGE_COUNT -> holdsBetween(condition, 1, Long.MAX_VALUE);
+            case CREATE_REVISION, MOD_REVISION -> holdsForRevisions(condition, range);
+            case CHANGE_COUNT -> isAlways(true, condition, 1, Long.MAX_VALUE) || holdsForEach(condition);
             case LEASE, VALUE -> holdsForEach(condition);
         };
     }
 
-    /** Evaluates a condition about a number that is within the given bounds for all keys. */
-    private boolean holdsBetween(final KvItem condition, final long least, final long most) {
+    /** If wide bounds decide a condition, the exact bounds decide it in the same way. So all replicas compare the same keys. */
+    private boolean holdsForRevisions(final KvItem condition, final Summary wide) {
+        final boolean isCreate = property(condition) == KvCompare.Property.CREATE_REVISION;
+        final long wideMost = isCreate ? wide.maxCreate() : wide.maxMod();
+        final boolean outcome = holdsFor(condition, wideMost);
+        if (isAlways(outcome, condition, wide.minCreate(), wideMost)) {
+            return outcome;
+        }
+        final Summary exact = store.summarize(selection, true);
+        final long most = isCreate ? exact.maxCreate() : exact.maxMod();
+        if (!holdsFor(condition, most) || (isCreate && !holdsFor(condition, exact.minCreate()))) {
+            return false;
+        }
+        return isAlways(true, condition, exact.minCreate(), most) || holdsForEach(condition);
+    }
+
+    /** Returns whether a condition has the given outcome for every number within the bounds. */
+    private static boolean isAlways(final boolean outcome, final KvItem condition, final long least, final long most) {
         final long nearest = Math.max(least, Math.min(most, condition.number()));
-        return (holdsFor(condition, least) && holdsFor(condition, most) && holdsFor(condition, nearest))
-                || holdsForEach(condition);
+        return holdsFor(condition, least) == outcome
+                && holdsFor(condition, most) == outcome
+                && holdsFor(condition, nearest) == outcome;
     }
 
     private boolean holdsForEach(final KvItem condition) {

@@ -189,11 +189,12 @@ public final class StoreRequests {
                 "delete the oldest key",
                 many,
                 i -> store.command(plain(KvRequestLayout.DELETE, scattered(many + i), NONE)));
-        final KvCompare exists = KvCompare.number(ALL, Property.CREATE_REVISION, Relation.GREATER, 0);
+        // This is the worst case for a condition: it needs the exact lowest revision, which each delete has changed.
+        final KvCompare newer = KvCompare.number(ALL, Property.CREATE_REVISION, Relation.GREATER, 2L * many);
         measure(
                 "txn: condition after the deletes",
                 1,
-                i -> transact(KvTxn.create().when(exists)));
+                i -> transact(KvTxn.create().when(newer)));
         final int batch = KvDelete.MAX_KEYS;
         measure(
                 "delete up to 50,000 keys",

@@ -117,9 +117,13 @@ public final class RevisionStore implements AutoCloseable {
         return changes.mostChangesFrom(changes.find(atRevision + 1)) * RecordCursor.HISTORY_VISITS;
     }
 
-    /** Returns the exact summary of the current records in a range. It is valid until the next read or change. */
-    public Summary summarize(final Selection range) {
-        return current.summaries().of(current.balance().root(), range, true, visits);
+    /**
+     * Returns the summary of the current records in a range. It is valid until the next read or change.
+     *
+     * @param isExact false to accept bounds that are too wide, and that differ between replicas; this is faster after many deletes
+     */
+    public Summary summarize(final Selection range, final boolean isExact) {
+        return current.summaries().of(current.balance().root(), range, isExact, visits);
     }
 
     /**
