@@ -71,10 +71,11 @@ install_missing() {
 }
 
 # maven ARGUMENT...: Maven continues after a failed test, so that the tests of later modules run, too. So its output decides the status.
+# Surefire points to the individual results after any failure, also if a JVM has crashed or timed out.
 maven() {
   echo "mvn $*"
   "${LIMIT[@]}" "$MAVEN" -B -ntp -Ppeers -Dmaven.test.failure.ignore ${browser:+"-Dbalsa.browser=$browser"} "$@" 2>&1 | tee "$LOGS/maven.log" &&
-    ! grep -qF '[ERROR]' "$LOGS/maven.log"
+    ! grep -qE '\[ERROR\] (Failed to execute goal|Tests run:)|for the individual test results' "$LOGS/maven.log"
 }
 
 # verify ARGUMENT...: `mvn verify` with Error Prone and NullAway. This is the only step that compiles.
