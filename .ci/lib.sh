@@ -97,7 +97,7 @@ need_build() {
 # run_tests CLASSES ARGUMENT...: runs compiled tests with all their cases. jar:jar tells each module where the jars of the others are.
 run_tests() {
   need_build &&
-    maven jar:jar surefire:test -Djar.skipIfEmpty -Dsurefire.failIfNoSpecifiedTests=false -Dbalsa.thorough=true "-Dtest=$1" "${@:2}"
+    maven jar:jar surefire:test -Dsurefire.failIfNoSpecifiedTests=false -Dbalsa.thorough=true "-Dtest=$1" "${@:2}"
 }
 
 # simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time, and prints the output of each when it has
