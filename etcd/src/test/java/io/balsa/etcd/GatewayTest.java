@@ -307,11 +307,15 @@ final class GatewayTest {
                     .isEqualTo("400 {\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not"
                             + " provided\",\"code\":3}");
             assertThat(post(node, "kv/range", "[")).startsWith("400 ");
-            assertThat(send(HttpRequest.newBuilder(uri(node, "/v3/lease/keepalive"))
-                            .header("Authorization", "token.1")
-                            .POST(HttpRequest.BodyPublishers.ofString("{\"ID\":1}"))
-                            .build()))
-                    .startsWith("401 {\"error\":\"etcdserver: invalid auth token\"");
+            final HttpRequest withForeignToken = HttpRequest.newBuilder(uri(node, "/v3/lease/keepalive"))
+                    .header("Authorization", "token.1")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"ID\":1}"))
+                    .build();
+            assertThat(send(withForeignToken)).startsWith("200 ");
+            post(node, "auth/user/add", "{\"name\":\"root\"}");
+            post(node, "auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+            post(node, "auth/enable", "{}");
+            assertThat(send(withForeignToken)).startsWith("401 {\"error\":\"etcdserver: invalid auth token\"");
             assertThat(post(node, "nothing", "{}")).startsWith("404 ");
             assertThat(send(HttpRequest.newBuilder(uri(node, "/health")).build()))
                     .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
