@@ -26,11 +26,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class RoundTrip {
+    /** Pairing the elements of unordered sets can take exponential time. So the search ends after this many steps, plus some per byte. */
+    private static final long BASE_STEPS = 10_000;
+
+    private static final long STEPS_PER_BYTE = 4;
+
     private final boolean comparesSorting;
     /** The objects on the path to the current one. A cycle ends at such an object. */
     private final IdentityHashMap<Object, Object> path = new IdentityHashMap<>();
+    /** The unchanged copy of each object that was compared. Many paths may lead to the same object. */
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
 
-    private RoundTrip(final boolean comparesSorting) {
+    private long stepsLeft;
+
+    private RoundTrip(final boolean comparesSorting, final int lengthBytes) {
+        stepsLeft = BASE_STEPS + STEPS_PER_BYTE * lengthBytes;
         this.comparesSorting = comparesSorting;
     }
 
@@ -38,7 +48,7 @@ public final class RoundTrip {
      * Decodes the bytes of a value, and describes the first difference. The text names fields and classes, but no content.
      *
      * @param comparesSorting whether a sorted collection must also sort the elements that are added later
-     * @return null if the value is unchanged
+     * @return null if no difference was found
      */
     public static <T> @Nullable String change(
             final Codec<T> codec, final T value, final byte[] bytes, final boolean comparesSorting) {
@@ -48,18 +58,21 @@ public final class RoundTrip {
         } catch (final RuntimeException e) {
             return "decoding throws " + e;
         }
-        return within("value", new RoundTrip(comparesSorting).compare(value, decoded));
+        return within("value", new RoundTrip(comparesSorting, bytes.length).compare(value, decoded));
     }
 
     private @Nullable String compare(final @Nullable Object before, final @Nullable Object after) {
         if (before == null || after == null) {
             return before == after ? null : otherClass(before, after);
         }
-        if (before == after || path.put(before, after) != null) {
+        if (before == after || copies.get(before) == after || --stepsLeft < 0 || path.put(before, after) != null) {
             return null;
         }
         final String change = compareContent(before, after);
         path.remove(before);
+        if (change == null) {
+            copies.put(before, after);
+        }
         return change;
     }
 

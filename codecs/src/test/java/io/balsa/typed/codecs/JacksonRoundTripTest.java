@@ -32,6 +32,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -225,6 +226,59 @@ class JacksonRoundTripTest {
         assertThat(persons[0].friends).containsExactly(persons[1]);
     }
 
+    /** Counts the steps of the check that follows encoding. */
+    @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+    static final class Town {
+        final List<Town> roads = new ArrayList<>();
+        final Set<Town> twins = new HashSet<>();
+        int number;
+        transient AtomicInteger comparisons = new AtomicInteger();
+
+        @Override
+        public boolean equals(final Object other) {
+            assertThat(comparisons.incrementAndGet()).as("comparisons").isLessThan(50_000);
+            return this == other;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
+    }
+
+    record Country(List<Town> towns, Object size) {}
+
+    @Test
+    void shouldCheckEachObjectOnceWhenAllReferToEachOther() {
+        final List<Town> towns = towns(20);
+        towns.forEach(town -> town.roads.addAll(towns));
+
+        assertThat(warningsAbout(Country.class, new Country(towns, "large"))).isEmpty();
+        assertThat(warningsAbout(Country.class, new Country(towns, 1L)))
+                .singleElement()
+                .asString()
+                .contains("value.size was java.lang.Long");
+    }
+
+    @Test
+    void shouldEndTheCheckWhenPairingTheElementsOfSetsTakesTooLong() {
+        final List<Town> towns = towns(20);
+        towns.forEach(town -> town.twins.addAll(towns));
+
+        assertThat(warningsAbout(Country.class, new Country(towns, "large"))).isEmpty();
+    }
+
+    private static List<Town> towns(final int count) {
+        final List<Town> towns = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            final Town town = new Town();
+            towns.add(town);
+            town.number = i;
+            town.comparisons = towns.get(0).comparisons;
+        }
+        return towns;
+    }
+
     record Vague(Object any, Map<String, Long> map, Set<String> set) {}
 
     @Test
@@ -246,11 +300,15 @@ class JacksonRoundTripTest {
     }
 
     private static List<String> warningsAbout(final Vague value) {
+        return warningsAbout(Vague.class, value);
+    }
+
+    private static <T> List<String> warningsAbout(final Class<T> type, final T value) {
         final Logger log = Logger.getLogger("io.balsa.typed");
         final List<String> warnings = new ArrayList<>();
         log.setFilter(line -> !warnings.add(line.getMessage()));
         try {
-            final Codec<Vague> codec = JacksonCodec.of(Vague.class);
+            final Codec<T> codec = JacksonCodec.of(type);
             codec.encode(value);
             codec.encode(value);
             return warnings;
