@@ -35,6 +35,8 @@ public final class KvClient implements AutoCloseable {
     private final ReadMode mode;
     private final UnaryOperator<byte[]> queries;
     private final KvConnection connection;
+    /** The client from which all logins start; this one if it has no login. */
+    private final KvClient withoutLogin;
 
     KvClient(
             final UnaryOperator<byte[]> commands, final UnaryOperator<byte[]> queries, final AutoCloseable connection) {
@@ -46,6 +48,16 @@ public final class KvClient implements AutoCloseable {
             final Function<ReadMode, UnaryOperator<byte[]>> readers,
             final ReadMode mode,
             final KvConnection connection) {
+        this(commands, readers, mode, connection, null);
+    }
+
+    private KvClient(
+            final UnaryOperator<byte[]> commands,
+            final Function<ReadMode, UnaryOperator<byte[]>> readers,
+            final ReadMode mode,
+            final KvConnection connection,
+            final @Nullable KvClient withoutLogin) {
+        this.withoutLogin = withoutLogin == null ? this : withoutLogin;
         this.commands = commands;
         this.readers = readers;
         this.mode = mode;
@@ -85,7 +97,7 @@ public final class KvClient implements AutoCloseable {
      * connection of this client, so closing either one closes both.
      */
     public KvClient reading(final ReadMode newMode) {
-        return new KvClient(commands, readers, newMode, connection);
+        return new KvClient(commands, readers, newMode, connection, withoutLogin);
     }
 
     /**
@@ -429,8 +441,14 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
      */
     public KvClient login(final String name, final String password) {
-        final KvUserSession session = new KvUserSession(commands, readers.apply(ReadMode.LINEARIZABLE), name, password);
-        return new KvClient(session.commands(), any -> session.reader(readers.apply(any)), mode, connection);
+        final KvUserSession session = new KvUserSession(
+                withoutLogin.commands, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password);
+        return new KvClient(
+                session.commands(),
+                any -> session.reader(withoutLogin.readers.apply(any)),
+                mode,
+                connection,
+                withoutLogin);
     }
 
     /** Returns an object to read and change users and roles. */

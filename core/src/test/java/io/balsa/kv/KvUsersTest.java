@@ -65,6 +65,21 @@ class KvUsersTest {
 
     @Thorough
     @Test
+    void shouldReplaceTheUserWithASecondLogin() {
+        final KvClient ann = withoutUser.login("ann", "secret");
+        final KvClient admin = ann.reading(ReadMode.LOCAL).login("admin", "strong");
+
+        admin.put(bytes("other"), VALUE);
+        denied(() -> ann.get(bytes("other")));
+        denied(() -> admin.login("ann", "secret").get(bytes("other")));
+
+        admin.users().deleteUser("ann");
+        kv.timers.jump(kv.machine, KvTokens.LIFETIME_MS);
+        assertThat(admin.get(bytes("other"))).isNotNull();
+    }
+
+    @Thorough
+    @Test
     void shouldShowUsersOnlyTheirOwnRightsWithoutThePassword() {
         withoutUser.login("admin", "strong").users().putRole("other");
 
