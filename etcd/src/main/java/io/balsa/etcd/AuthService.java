@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -48,18 +47,21 @@ final class AuthService {
     private final StoreAccess access;
     private final Supplier<KvStateMachine> store;
     private final Headers headers;
-    private final Executor executor;
+    private final BlockingCalls logins;
+    private final BlockingCalls changes;
 
-    /** @param executor runs the requests on other threads, because they block, and checking a password is slow */
+    /** Logins have a queue of their own, because they are slow and need no rights. They must not delay an administrator. */
     AuthService(
             final StoreAccess access,
             final Supplier<KvStateMachine> store,
             final Headers headers,
-            final Executor executor) {
+            final BlockingCalls logins,
+            final BlockingCalls changes) {
         this.access = access;
         this.store = store;
         this.headers = headers;
-        this.executor = executor;
+        this.logins = logins;
+        this.changes = changes;
     }
 
     List<ApiMethod<?, ?>> methods() {
@@ -71,13 +73,13 @@ final class AuthService {
                         PATH + "status",
                         AuthRequest.class,
                         AuthStatusResponse.class,
-                        (call, request) -> CompletableFuture.supplyAsync(this::status, executor)),
+                        (call, request) -> newestCallers().thenApply(this::status)),
                 ApiMethod.unary(
                         NAME + "Authenticate",
                         PATH + "authenticate",
                         AuthenticateRequest.class,
                         AuthenticateResponse.class,
-                        (call, request) -> CompletableFuture.supplyAsync(() -> authenticate(request), executor))));
+                        (call, request) -> logins.submit(() -> authenticate(request)))));
         methods.addAll(userMethods());
         methods.addAll(roleMethods());
         return methods;
@@ -199,13 +201,12 @@ final class AuthService {
                 PATH + path,
                 requestType,
                 AuthResponse.class,
-                (call, request) -> CompletableFuture.supplyAsync(
-                                () -> {
-                                    change.accept(request, users(call.token()));
-                                    return new AuthResponse(header());
-                                },
-                                executor)
-                        .thenCompose(access::afterApplying));
+                (call, request) -> changes.submit(
+                        () -> {
+                            change.accept(request, users(call.token()));
+                            return new AuthResponse(header());
+                        },
+                        access::afterApplying));
     }
 
     /** Creates a method that reads the rights. */
@@ -220,8 +221,7 @@ final class AuthService {
                 PATH + path,
                 requestType,
                 answerType,
-                (call, request) ->
-                        CompletableFuture.supplyAsync(() -> answer.apply(request, users(call.token())), executor));
+                (call, request) -> changes.submit(() -> answer.apply(request, users(call.token()))));
     }
 
     private static List<String> rolesOf(final KvUsers users, final String user) {
@@ -256,18 +256,16 @@ final class AuthService {
     }
 
     /** Returns whether clients must log in as a user. Every client may ask this. */
-    private AuthStatusResponse status() {
-        final KvCallers callers = newestCallers();
+    private AuthStatusResponse status(final KvCallers callers) {
         return new AuthStatusResponse(header(), callers.isEnabled(), callers.version() + 1);
     }
 
-    private KvCallers newestCallers() {
-        access.catchUp().join();
-        return KvCallers.of(store.get());
+    private CompletableFuture<KvCallers> newestCallers() {
+        return access.catchUp().thenApply(done -> KvCallers.of(store.get()));
     }
 
     private AuthenticateResponse authenticate(final AuthenticateRequest request) {
-        if (!newestCallers().isEnabled()) {
+        if (!newestCallers().join().isEnabled()) {
             throw EtcdError.AUTH_NOT_ENABLED.exception();
         }
         if (request.name().isEmpty()) {

@@ -63,14 +63,20 @@ final class ClientAccess implements StoreAccess {
         return StoreAccess.super.as(token);
     }
 
-    /** Keeps a token from expiring. Only a command extends a token, so a client that only reads or watches needs an empty command. */
-    void keepAlive(final byte[] token) {
+    /**
+     * Keeps a token from expiring. Only a command extends a token, so a client that only reads or watches needs an empty command.
+     *
+     * @return whether a command was sent
+     */
+    boolean keepAlive(final byte[] token) {
         final long nowMs = clockMs.getAsLong();
-        if (KvCallers.of(state).isUnusedSince(token, nowMs - EXTENSION_INTERVAL_MS)
-                && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null) {
+        final boolean isDue = KvCallers.of(state).isUnusedSince(token, nowMs - EXTENSION_INTERVAL_MS)
+                && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null;
+        if (isDue) {
             // If this fails, a later use of the token tries again.
             final CompletableFuture<?> unused = store.command(KvLogin.asUser(token, KvLeaseLayout.renew()));
         }
+        return isDue;
     }
 
     /** Called once a second. */

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientWatches implements AutoCloseable {
     /** Maximum time between two checks for changes. It can be long, because the store wakes the hub at each new revision. */
     private static final long MAX_PAUSE_MS = 1000;
-    /** Limits the queries after a change of rights that affects many watches, so that other requests still find room. */
-    private static final int MAX_QUERIES_PER_TICK = 1000;
+    /** Leaves room for other requests when many watches lose their rights, or many tokens need an extension. */
+    static final int MAX_REQUESTS_PER_TICK = 1000;
 
     private static final Status NO_MEMBER = Status.UNAVAILABLE.withDescription(
             "balsa: this node is not a member of the cluster, so it gets no changes; use another endpoint");
@@ -96,13 +96,16 @@ final class ClientWatches implements AutoCloseable {
     void tick() {
         final boolean isMember =
                 node.status().membership().contains(node.config().nodeId());
-        int queries = 0;
+        int requests = 0;
         for (final Handle handle : open) {
             if (!isMember) {
                 handle.refuse(NO_MEMBER);
             } else if (handle.gate.isAllowed()) {
-                handle.keep();
-            } else if (queries++ < MAX_QUERIES_PER_TICK) {
+                handle.resumeIfHeld();
+                if (requests < MAX_REQUESTS_PER_TICK && handle.extendToken()) {
+                    requests++;
+                }
+            } else if (requests++ < MAX_REQUESTS_PER_TICK) {
                 handle.askStore();
             }
         }
@@ -136,10 +139,11 @@ final class ClientWatches implements AutoCloseable {
             watch.close();
         }
 
-        private void keep() {
-            if (gate.tokenBytes != null) {
-                access.keepAlive(gate.tokenBytes);
-            }
+        private boolean extendToken() {
+            return gate.tokenBytes != null && access.keepAlive(gate.tokenBytes);
+        }
+
+        private void resumeIfHeld() {
             if (gate.isHolding) {
                 gate.isHolding = false;
                 resume();

@@ -19,7 +19,6 @@ import io.balsa.node.RaftNode;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -41,15 +40,15 @@ final class ClusterService {
     private final StoreAccess access;
     private final Headers headers;
     private final EtcdSettings settings;
-    private final Executor changes;
+    private final BlockingCalls changes;
 
-    /** @param changes executor for changes to the cluster; each change blocks its thread until it has taken effect */
+    /** @param changes runs changes to the cluster; each change blocks its thread until it has taken effect */
     ClusterService(
             final RaftNode node,
             final StoreAccess access,
             final Headers headers,
             final EtcdSettings settings,
-            final Executor changes) {
+            final BlockingCalls changes) {
         this.node = node;
         this.access = access;
         this.headers = headers;
@@ -206,29 +205,25 @@ final class ClusterService {
 
     /** Runs an action if the user has the role root, which alone may read all rights. */
     private <T> CompletableFuture<T> asRoot(final @Nullable String token, final Supplier<CompletableFuture<T>> action) {
-        return CompletableFuture.supplyAsync(
-                        () -> AuthService.users(access.as(token)).read(), changes)
-                .thenCompose(rights -> action.get());
+        return changes.submit(() -> AuthService.users(access.as(token)).read(), rights -> action.get());
     }
 
     /** Makes a change with the client's token, which the leader checks again. */
     private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        final byte[] credentials = token == null ? new byte[0] : Tokens.parse(token);
-                        final ClientConfig config = ClientConfig.builder()
-                                .node(node)
-                                .credentials(credentials)
-                                .build();
-                        return change.apply(config);
-                    } catch (final ClientException e) {
-                        throw Status.FAILED_PRECONDITION
-                                .withDescription("balsa: " + e.getMessage())
-                                .withCause(e)
-                                .asRuntimeException();
-                    }
-                },
-                changes);
+        return changes.submit(() -> {
+            try {
+                final byte[] credentials = token == null ? new byte[0] : Tokens.parse(token);
+                final ClientConfig config = ClientConfig.builder()
+                        .node(node)
+                        .credentials(credentials)
+                        .build();
+                return change.apply(config);
+            } catch (final ClientException e) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("balsa: " + e.getMessage())
+                        .withCause(e)
+                        .asRuntimeException();
+            }
+        });
     }
 }

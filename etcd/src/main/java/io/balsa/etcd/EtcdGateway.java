@@ -10,12 +10,9 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -30,7 +27,6 @@ public final class EtcdGateway implements KvGateway {
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
-    private static final int MAX_WAITING_CHANGES = 1024;
 
     /** Creates the gateway; it does nothing until it is started. */
     public EtcdGateway() {}
@@ -63,18 +59,8 @@ public final class EtcdGateway implements KvGateway {
     /** A gateway with its port and its access to the store. */
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
-        /** Runs blocking tasks: changes of members and permissions, and logins. */
-        private final ExecutorService changes = new ThreadPoolExecutor(
-                MAX_THREADS,
-                MAX_THREADS,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING_CHANGES),
-                new DefaultThreadFactory("balsa-etcd-changes", true),
-                (task, pool) -> {
-                    throw EtcdError.TOO_MANY_REQUESTS.exception();
-                });
-
+        private final BlockingCalls logins = new BlockingCalls("balsa-etcd-logins");
+        private final BlockingCalls changes = new BlockingCalls("balsa-etcd-changes");
         private final ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("balsa-etcd-timer", true));
         private final StoreScans scans;
@@ -97,7 +83,7 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new LeaseService(access, headers).methods());
             methods.addAll(new LockService(access, stateMachine, source, headers).methods());
             methods.addAll(new ElectionService(stateMachine, source, access, headers).methods());
-            methods.addAll(new AuthService(access, () -> stateMachine, headers, changes).methods());
+            methods.addAll(new AuthService(access, () -> stateMachine, headers, logins, changes).methods());
             methods.addAll(cluster.methods());
             methods.addAll(
                     new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes).methods());
@@ -147,7 +133,8 @@ public final class EtcdGateway implements KvGateway {
             CloseHelper.quietClose(store);
             source.close();
             scans.close();
-            changes.shutdownNow();
+            logins.close();
+            changes.close();
             timer.shutdownNow();
         }
     }

@@ -46,6 +46,9 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** Maximum number of requests that wait for the answer of an earlier request. */
     private static final int MAX_WAITING = 128;
 
+    /** Heap of a decoded header field without its text. */
+    private static final int HEADER_BYTES = 128;
+
     private final Map<String, ApiMethod<?, ?>> methods;
     private final Map<String, Supplier<HttpPage>> pages;
     private final Channel channel;
@@ -59,7 +62,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private @Nullable HttpCall<?, ?> running;
 
-    /** Length of the current request, as long as it is counted. */
+    /** Memory of the current request, as long as it is counted. */
     private int requestBytes;
 
     /** Whether the response to the current request is not completely sent yet. */
@@ -163,13 +166,27 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
-        if (!keepsAlive || waiting.size() == MAX_WAITING) {
+        if (!keepsAlive
+                || waiting.size() == MAX_WAITING
+                || (!waiting.isEmpty() && memory.requests().isFull())) {
             stop();
             return;
         }
-        memory.requests().add(request.content().readableBytes());
+        memory.requests().add(bytesOf(request));
         waiting.add(request.retain());
         answerNext();
+    }
+
+    private static int bytesOf(final FullHttpRequest request) {
+        int bytes = request.uri().length() + request.content().readableBytes();
+        for (final HttpHeaders headers : List.of(request.headers(), request.trailingHeaders())) {
+            for (final Map.Entry<String, String> header : headers) {
+                bytes += HEADER_BYTES
+                        + header.getKey().length()
+                        + header.getValue().length();
+            }
+        }
+        return bytes;
     }
 
     private void answerNext() {
@@ -178,7 +195,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
         final FullHttpRequest request = waiting.remove();
         isBusy = true;
-        requestBytes = request.content().readableBytes();
+        requestBytes = bytesOf(request);
         keepsAlive = HttpUtil.isKeepAlive(request);
         try {
             answer(request);
@@ -267,7 +284,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     public void channelInactive(final ChannelHandlerContext context) {
         keepsAlive = false;
         for (final FullHttpRequest request : waiting) {
-            memory.requests().add(-request.content().readableBytes());
+            memory.requests().add(-bytesOf(request));
             request.release();
         }
         waiting.clear();
@@ -290,7 +307,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** Connects a request with the handler of its method. A method with many answers sends one answer per line. */
     private final class HttpCall<Q extends Record, A extends Record> extends ServedCall<A> {
         private final ApiMethod<Q, A> method;
-        private final HttpHeaders headers;
+        private final @Nullable String token;
+        private final boolean needsLeader;
         private final ApiCall.Listener<Q> listener;
         private boolean isLongWaitExpected;
         private boolean hasHeader;
@@ -300,7 +318,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         HttpCall(final ApiMethod<Q, A> method, final HttpHeaders headers) {
             super(method, memory);
             this.method = method;
-            this.headers = headers;
+            token = headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION));
+            needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
             listener = method.handler().apply(this);
         }
@@ -330,13 +349,12 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
         @Override
         public @Nullable String token() {
-            final String token = headers.get("Grpc-Metadata-Token");
-            return token == null ? headers.get(HttpHeaderNames.AUTHORIZATION) : token;
+            return token;
         }
 
         @Override
         public boolean needsLeader() {
-            return headers.contains("Grpc-Metadata-hasleader", "true", false);
+            return needsLeader;
         }
 
         @Override

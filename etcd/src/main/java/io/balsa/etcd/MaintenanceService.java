@@ -24,7 +24,6 @@ import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
@@ -41,7 +40,7 @@ final class MaintenanceService {
     private final Headers headers;
     private final ClusterService cluster;
     private final StoreScans scans;
-    private final Executor executor;
+    private final BlockingCalls executor;
     private final Alarms alarms;
 
     /** @param executor runs blocking tasks */
@@ -52,7 +51,7 @@ final class MaintenanceService {
             final Headers headers,
             final ClusterService cluster,
             final StoreScans scans,
-            final Executor executor) {
+            final BlockingCalls executor) {
         this.node = node;
         this.store = store;
         this.state = state;
@@ -82,7 +81,7 @@ final class MaintenanceService {
                         PATH + "defragment",
                         DefragmentRequest.class,
                         DefragmentResponse.class,
-                        (call, request) -> CompletableFuture.supplyAsync(() -> defragment(call.token()), executor)),
+                        (call, request) -> executor.submit(() -> defragment(call.token()))),
                 ApiMethod.unary(
                         NAME + "Hash",
                         PATH + "hash",

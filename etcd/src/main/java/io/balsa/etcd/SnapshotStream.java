@@ -13,7 +13,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private final StoreAccess user;
     private final NodeConfig config;
     private final StoreScans scans;
-    private final Executor executor;
+    private final BlockingCalls executor;
     private final MessageDigest hash;
     private final CompletableFuture<Status> end = new CompletableFuture<>();
     private boolean isRequested;
@@ -48,7 +47,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             final StoreAccess user,
             final NodeConfig config,
             final StoreScans scans,
-            final Executor executor) {
+            final BlockingCalls executor) {
         this.call = call;
         this.user = user;
         this.config = config;
@@ -67,7 +66,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         final CompletionStage<Status> ended = end;
         ended.exceptionally(EtcdError::statusOf).thenAccept(this::finish);
         // Check that the user has the role root: only a root user can read all rights.
-        scans.start(CompletableFuture.runAsync(() -> AuthService.users(user).read(), executor), end, this::export);
+        scans.start(executor.submit(() -> AuthService.users(user).read()), end, this::export);
     }
 
     private void export() throws IOException {

@@ -18,6 +18,9 @@
  *   Renewals         the keep-alive stream of one client
  *   WatchStream      the watches of one client
  *   Locks            locks and elections
+ *   BlockingCalls    threads for logins, and for changes of users and members
+ *   ClientWatches    the changes for watches and locks, checked against the rights of each client
+ *   ClientAccess     keeps the commands of unknown clients out of the log, and extends tokens
  *   NodeStoreAccess  access to the store, through the node of this process
  * </pre>
  *

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One HTTP/1.1 connection without a socket. The test answers the calls, and decides when time passes. */
@@ -134,6 +135,21 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
 
         memory.requests().add(-ROOM_BYTES);
         assertThat(sent()).containsSubsequence("HTTP/1.1 429", "HTTP/1.1 200");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 2", "0, 10000"})
+    void shouldLimitTheMemoryOfPipelinedRequests(final int headers, final int length) {
+        post("/unary", 2);
+
+        for (int i = 0; i < 100; i++) {
+            receive("POST /unary HTTP/1.1\r\n" + "a: b\r\n".repeat(headers) + "Content-Length: " + length + "\r\n\r\n"
+                    + " ".repeat(length));
+        }
+
+        assertThat(memory.usedBytes()).isBetween((long) ROOM_BYTES, 2L * ROOM_BYTES);
+        answer(SEVEN);
+        assertThat(sent()).contains("HTTP/1.1 200", "connection: close");
     }
 
     @Test

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Enables users through a follower that applies commands as late as possible. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class LaggingNodeTest {
+    private final BlockingCalls calls = new BlockingCalls("test");
+
     @TempDir
     private Path folder;
 
@@ -55,15 +57,14 @@ final class LaggingNodeTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 1,
                 EtcdSettings.of(settings, leader.node().config()),
-                new AuthService(follower, follower::state, new Headers(leader.node(), () -> 0), Runnable::run)
-                        .methods(),
+                new AuthService(follower, follower::state, new Headers(leader.node(), () -> 0), calls, calls).methods(),
                 Map.of());
         client = new ApiClient(server.port());
     }
 
     @AfterEach
     void stop() {
-        CloseHelper.closeAll(client, server, oldState, empty, newState, leader);
+        CloseHelper.closeAll(client, server, calls, oldState, empty, newState, leader);
     }
 
     /** After the error "authentication is not enabled", clients of etcd continue without a token. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +129,37 @@ final class OpenCallsTest {
         assertThat(List.of(writer, reader, watcher))
                 .allMatch(token ->
                         probe.store(KvState.toQuery(), ReadMode.LOCAL, token).equals("OK"));
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldSpreadTheExtensionsWhenManyTokensAreDue() throws Exception {
+        start(Duration.ofHours(1));
+        final int watches = ClientWatches.MAX_REQUESTS_PER_TICK + 10;
+        final AtomicInteger commands = new AtomicInteger();
+        final StoreAccess counting = new StoreAccess() {
+            @Override
+            public CompletableFuture<byte[]> command(final byte[] command) {
+                commands.incrementAndGet();
+                return new CompletableFuture<>();
+            }
+
+            @Override
+            public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+                return CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception());
+            }
+        };
+        try (ClientWatches source = node.watchesThrough(counting)) {
+            for (int i = 0; i < watches; i++) {
+                final String token = HexFormat.of().formatHex(cluster.login("ann"));
+                source.watchAfter(token, KvRange.key("shop"), 9, new Locks.FirstDelete(new CompletableFuture<>()));
+            }
+
+            source.tick();
+            assertThat(commands).hasValue(ClientWatches.MAX_REQUESTS_PER_TICK);
+            source.tick();
+            assertThat(commands).hasValue(watches);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.balsa.etcd.memory;
 import io.balsa.statemachine.StateMemory;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,6 +17,9 @@ public final class MessageMemory {
 
     /** Spools leave this share of the direct memory alone, because the leader rejects writes shortly before the memory is used up. */
     private static final int UNTOUCHED_SHARE = 8;
+
+    /** All uses of the heap share this many rooms. Each use may always take half a room, so their sum stays at about four rooms. */
+    private static final int SHARED_ROOMS = 3;
 
     private static final int MIN_OPEN_CALL_BYTES = 2 << 20;
 
@@ -36,10 +40,12 @@ public final class MessageMemory {
 
     /** @param freeDirectBytes returns the direct memory that is free now; spools never hold more than they leave free */
     public MessageMemory(final long roomBytes, final LongSupplier freeDirectBytes) {
-        openCalls = new MessageRoom(Math.max(MIN_OPEN_CALL_BYTES, roomBytes));
-        requests = new MessageRoom(roomBytes);
-        streamAnswers = new MessageRoom(roomBytes);
-        unaryAnswers = new MessageRoom(roomBytes);
+        final long openCallBytes = Math.max(MIN_OPEN_CALL_BYTES, roomBytes);
+        final BooleanSupplier isHeapFull = () -> heapBytes() >= SHARED_ROOMS * openCallBytes;
+        openCalls = new MessageRoom(openCallBytes, isHeapFull);
+        requests = new MessageRoom(roomBytes, isHeapFull);
+        streamAnswers = new MessageRoom(roomBytes, isHeapFull);
+        unaryAnswers = new MessageRoom(roomBytes, isHeapFull);
         this.freeDirectBytes = freeDirectBytes;
     }
 
@@ -72,11 +78,11 @@ public final class MessageMemory {
 
     /** Returns the bytes that are counted now, on and off the heap. */
     public synchronized long usedBytes() {
-        return directBytes
-                + openCalls.usedBytes()
-                + requests.usedBytes()
-                + streamAnswers.usedBytes()
-                + unaryAnswers.usedBytes();
+        return directBytes + heapBytes();
+    }
+
+    private long heapBytes() {
+        return openCalls.usedBytes() + requests.usedBytes() + streamAnswers.usedBytes() + unaryAnswers.usedBytes();
     }
 
     /** Returns whether stalled calls with long answers must be ended. */

@@ -2,6 +2,7 @@ package io.balsa.etcd.memory;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Counts the memory that one kind of message, such as requests or answers, uses on all connections together.
@@ -10,10 +11,13 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MessageRoom {
     private final long limitBytes;
+    private final BooleanSupplier isHeapFull;
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicBoolean wasFull = new AtomicBoolean();
 
-    MessageRoom(final long limitBytes) {
+    /** @param isHeapFull whether all rooms together are at their limit; this room is then full as soon as it {@link #isScarce} */
+    MessageRoom(final long limitBytes, final BooleanSupplier isHeapFull) {
+        this.isHeapFull = isHeapFull;
         this.limitBytes = limitBytes;
     }
 
@@ -24,7 +28,7 @@ public final class MessageRoom {
 
     /** Adds bytes to the count, unless the count would grow above the normal limit. */
     boolean tryAdd(final long bytes) {
-        if (usedBytes.addAndGet(bytes) > limitBytes && bytes > 0) {
+        if ((usedBytes.addAndGet(bytes) > limitBytes || isCrowdedOut()) && bytes > 0) {
             add(-bytes);
             return false;
         }
@@ -53,11 +57,15 @@ public final class MessageRoom {
     }
 
     private boolean hasReached(final long bytes) {
-        final boolean isFull = usedBytes.get() >= bytes;
+        final boolean isFull = usedBytes.get() >= bytes || isCrowdedOut();
         if (isFull) {
             wasFull.set(true);
         }
         return isFull;
+    }
+
+    private boolean isCrowdedOut() {
+        return isScarce() && isHeapFull.getAsBoolean();
     }
 
     /** Returns whether a check has found the memory full since the last call of this method. */

@@ -1,0 +1,66 @@
+package io.balsa.etcd;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs the parts of calls that block, on a few threads. A cancelled call leaves the queue at once, because the memory of its request is no
+ * longer counted.
+ *
+ * <p>Threading: any thread.
+ */
+final class BlockingCalls implements AutoCloseable {
+    static final int THREADS = 4;
+    static final int MAX_WAITING = 1024;
+
+    private final ThreadPoolExecutor threads;
+
+    BlockingCalls(final String threadName) {
+        threads = new ThreadPoolExecutor(
+                THREADS,
+                THREADS,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING),
+                new DefaultThreadFactory(threadName, true),
+                (task, pool) -> {
+                    throw EtcdError.TOO_MANY_REQUESTS.exception();
+                });
+    }
+
+    /** Runs a task of the gateway itself. {@link #close} interrupts it. */
+    void execute(final Runnable task) {
+        threads.execute(task);
+    }
+
+    /** Runs a task without a further step; see {@link #submit(Supplier, Function)}. */
+    <A> CompletableFuture<A> submit(final Supplier<A> task) {
+        return submit(task, CompletableFuture::completedFuture);
+    }
+
+    /**
+     * Runs a task, and then a step that does not block. Cancelling the result discards the task if it still waits.
+     *
+     * @throws io.grpc.StatusRuntimeException if the queue is full
+     */
+    <T, A> CompletableFuture<A> submit(final Supplier<T> task, final Function<T, CompletionStage<A>> next) {
+        final CompletableFuture<Supplier<T>> start = new CompletableFuture<>();
+        final CompletableFuture<A> result = start.thenApply(Supplier::get).thenCompose(next);
+        final Runnable queued = () -> start.complete(task);
+        threads.execute(queued);
+        final CompletionStage<A> end = result;
+        end.whenComplete((answer, failure) -> threads.remove(queued));
+        return result;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

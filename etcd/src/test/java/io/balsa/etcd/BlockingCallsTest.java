@@ -1,0 +1,37 @@
+package io.balsa.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+final class BlockingCallsTest {
+    @Test
+    void shouldRefuseCallsWhenFullAndDiscardCancelledOnes() {
+        final CompletableFuture<Integer> gate = new CompletableFuture<>();
+        final Semaphore runs = new Semaphore(0);
+        final Supplier<Integer> task = () -> {
+            runs.release();
+            return gate.join();
+        };
+        try (BlockingCalls calls = new BlockingCalls("test")) {
+            final List<CompletableFuture<Integer>> results = new ArrayList<>();
+            while (results.size() < BlockingCalls.THREADS + BlockingCalls.MAX_WAITING) {
+                results.add(calls.submit(task));
+            }
+            assertThatThrownBy(() -> results.add(calls.submit(task))).hasMessageContaining("too many requests");
+
+            results.remove(BlockingCalls.THREADS).cancel(false);
+            results.add(calls.submit(task));
+            gate.complete(7);
+
+            assertThat(results).allMatch(result -> result.join() == 7);
+            assertThat(runs.availablePermits()).isEqualTo(results.size());
+        }
+    }
+}
