@@ -54,6 +54,13 @@ final class KvLeases {
      * command version is at least {@link KvRequestLayout#LEASE_TERMS_SINCE}.
      */
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
+    /**
+     * Key in the store's system map, from {@link KvRequestLayout#LEASE_WORK_SINCE}. Its version field is 1 plus the number of leases and keys
+     * that timers have deleted since the last pulse.
+     */
+    private static final UnsafeBuffer WORK = new UnsafeBuffer("expired".getBytes(US_ASCII));
+    /** The speed of deleting that a slow machine reaches. The real speed differs between replicas, so it must not change the state. */
+    private static final long DELETES_PER_MS = 200;
 
     private final RevisionStore store;
     private final LeaseTable leases;
@@ -151,6 +158,9 @@ final class KvLeases {
         if (command.version() >= KvRequestLayout.LEASE_TERMS_SINCE && (hasStopped || stored(TERM) == 0)) {
             store(TERM, command.term());
         }
+        if (command.version() >= KvRequestLayout.LEASE_WORK_SINCE && stored(WORK) == 0) {
+            store(WORK, 1);
+        }
     }
 
     /** Handles an expired timer: the pulse, or the timer of a lease. */
@@ -168,11 +178,24 @@ final class KvLeases {
             // after that pulse.
             store(LOST, lostMs() + nowMs - pulseMs + PULSE_MS);
         }
-        if (id != PULSE) {
+        if (id == PULSE) {
+            makeUpForWork();
+        } else {
             endOrContinue(id, expiryMs);
         }
         if (leases.size() > 0 && (hasLostTime || id == PULSE)) {
             timers().schedule(PULSE, nowMs + PULSE_MS);
+        }
+    }
+
+    /** Renewals wait while timers delete very many leases or keys. So that time is lost for the other leases. */
+    private void makeUpForWork() {
+        final long deletes = stored(WORK) - 1;
+        if (deletes >= LATE_MS * DELETES_PER_MS) {
+            store(LOST, lostMs() + deletes / DELETES_PER_MS);
+        }
+        if (deletes > 0) {
+            store(WORK, 1);
         }
     }
 
@@ -183,7 +206,12 @@ final class KvLeases {
             leases.put(id, ttlMs, lostMs(), leases.owner(id));
             timers().schedule(id, expiryMs + missingMs);
         } else {
+            final long keys = store.current().size();
             end(id);
+            final long work = stored(WORK);
+            if (work > 0) {
+                store(WORK, work + 1 + keys - store.current().size());
+            }
         }
     }
 

@@ -72,6 +72,8 @@ public final class KvRequestLayout {
     static final int SCATTERED_IDS_SINCE = 6;
     /** First command version with the strict policy, with tokens that are extended by their use, and with {@link #REFUSED}. */
     static final int STRICT_ACCESS_SINCE = 6;
+    /** First command version in which leases are extended after very many others have ended. */
+    static final int LEASE_WORK_SINCE = 6;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */

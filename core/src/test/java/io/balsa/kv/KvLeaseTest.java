@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KvLeaseTest {
     private static final int TTL_MS = 5_000;
@@ -61,6 +65,27 @@ class KvLeaseTest {
         }
         assertThat(keys()).containsExactly("key");
         assertThat(client.leases()).containsExactly(new KvLease(lease, TTL_MS, TTL_MS, List.of()));
+    }
+
+    /** The renewal of the other lease would wait behind the deletes. Older releases do not extend it, and all replicas must agree. */
+    @Thorough
+    @ParameterizedTest
+    @CsvSource({"6, 99989, 0", "6, 99990, 500", "5, 99990, 0"})
+    void shouldExtendTheOtherLeasesWhenVeryManyKeysExpire(final int version, final int keys, final int extensionMs) {
+        kv.raiseVersion(version);
+        client.grantLease(Duration.ofMillis(TTL_MS));
+        final long[] ending = LongStream.range(0, 10)
+                .map(i -> client.grantLease(Duration.ofMillis(100)).id())
+                .toArray();
+        for (int i = 0; i < keys; i++) {
+            put("key" + i, ending[i % ending.length]);
+        }
+
+        kv.timers.advance(kv.machine, 3000);
+
+        assertThat(client.leases())
+                .extracting(KvLease::remainingMs)
+                .containsExactly(TTL_MS + KvLeases.TIME_STEP_MS - 3000L + extensionMs);
     }
 
     /** The clock jumps if the cluster had no leader, and also if the clock of the new leader is ahead. */
