@@ -65,6 +65,12 @@ public final class KvCallers {
         return user != null && rights.allows(user, range, false);
     }
 
+    /** Returns whether a client may do everything. {@code token} is null if the client has none. */
+    public boolean isRoot(final byte @Nullable [] token) {
+        final String user = token == null ? null : tokens.userOf(token);
+        return !isEnabled() || (user != null && rights.isRoot(user));
+    }
+
     /** Returns the response to a command of a client without a certificate if that client is unknown, and otherwise null. */
     public byte @Nullable [] refusalOf(final byte[] command) {
         final Denial denial = KvDenials.of(identify("", new UnsafeBuffer(command), 0, command.length));

@@ -102,7 +102,8 @@ final class MaintenanceService {
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
-                        call -> new SnapshotStream(call, store.as(call.token()), node.config(), scans, executor)),
+                        call -> new SnapshotStream(
+                                call, store.as(call.token()), state, node.config(), scans, executor)),
                 ApiMethod.unary(
                         NAME + "MoveLeader",
                         PATH + "transfer-leadership",

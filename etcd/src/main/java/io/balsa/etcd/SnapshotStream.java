@@ -3,6 +3,8 @@ package io.balsa.etcd;
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.bolt.ScratchFile;
+import io.balsa.kv.KvCallers;
+import io.balsa.kv.KvStateMachine;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.grpc.Status;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a snapshot of the store as an etcd database file, followed by the hash of that file. The stream sends only as fast as the client
- * reads.
+ * reads, and only while the client has the role root.
  *
  * <p>Threading: any thread.
  */
@@ -29,6 +31,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     private final ApiCall<SnapshotResponse> call;
     private final StoreAccess user;
+    private final KvStateMachine state;
     private final NodeConfig config;
     private final StoreScans scans;
     private final BlockingCalls executor;
@@ -45,11 +48,13 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     SnapshotStream(
             final ApiCall<SnapshotResponse> call,
             final StoreAccess user,
+            final KvStateMachine state,
             final NodeConfig config,
             final StoreScans scans,
             final BlockingCalls executor) {
         this.call = call;
         this.user = user;
+        this.state = state;
         this.config = config;
         this.scans = scans;
         this.executor = executor;
@@ -98,8 +103,13 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             return;
         }
         try {
+            final String token = call.token();
             final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
+                if (!KvCallers.of(state).isRoot(token == null ? null : Tokens.parse(token))) {
+                    end.completeExceptionally(EtcdError.PERMISSION_DENIED.exception());
+                    return;
+                }
                 final byte[] blob = database.read(offset, (int) Math.min(BLOB_LENGTH, length - offset));
                 offset += blob.length;
                 hash.update(blob);

@@ -8,8 +8,10 @@ import io.balsa.etcd.AccessProbe.JsonCall;
 import io.balsa.kv.KvCallers;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvLogin;
+import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvState;
+import io.balsa.kv.KvTxn;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -159,6 +161,32 @@ final class OpenCallsTest {
             assertThat(commands).hasValue(ClientWatches.MAX_REQUESTS_PER_TICK);
             source.tick();
             assertThat(commands).hasValue(watches);
+        }
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldEndASnapshotWhenItsRightEnds() throws Exception {
+        start(Duration.ZERO);
+        final byte[] root = cluster.login("root");
+        // More than the buffers of a connection hold.
+        for (byte key = 0; key < 40; key++) {
+            cluster.command(
+                    root,
+                    KvTxn.create()
+                            .then(KvPut.of(new byte[] {key}, new byte[1 << 20]))
+                            .toCommand());
+        }
+        try (JsonCall snapshot = probe.open("/v3/maintenance/snapshot", "{}", root)) {
+            String message = snapshot.next();
+            assertThat(message).contains("blob");
+
+            cluster.users(root).setPassword("root", "new");
+
+            while (message.contains("blob")) {
+                message = snapshot.next();
+            }
+            assertThat(message).contains("permission denied");
         }
     }
 
