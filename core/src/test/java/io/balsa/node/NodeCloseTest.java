@@ -260,10 +260,12 @@ class NodeCloseTest {
     void shouldEndTheProcessWhenThePolicyExits() throws Exception {
         final Process process = new ProcessBuilder(
                         ChildJvm.command(List.of(), NodeCloseTest.class, directory.toString()))
-                .inheritIO()
+                .redirectErrorStream(true)
                 .start();
         try {
-            assertThat(process.waitFor()).isEqualTo(EXIT_CODE);
+            final int exitCode = process.waitFor();
+            process.getInputStream().transferTo(System.out);
+            assertThat(exitCode).isEqualTo(EXIT_CODE);
         } finally {
             process.destroyForcibly();
         }
