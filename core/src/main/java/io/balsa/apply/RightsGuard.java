@@ -3,7 +3,7 @@ package io.balsa.apply;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.log.LogCursor;
-import io.balsa.statemachine.GuardedStateMachine;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the guarantees of {@link GuardedStateMachine}. For any other state machine, it allows everything.
+ * Gives the guarantees of {@link StateGuard}. For a state machine without one, it allows everything.
  *
  * <p>A restarted node has the rights of its snapshot, and does not know how much of its log it had applied. So it trusts these rights only
  * if the log cannot have changed them. For this to be enough, a change of rights is applied only when it is on this node's disk.
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class RightsGuard {
     private static final int HEAD_LENGTH = CommandFrame.ENTRY_HEAD_LENGTH;
 
-    private final @Nullable GuardedStateMachine machine;
+    private final @Nullable StateGuard machine;
     private final SessionTable sessions;
     private final CommandVersion version;
     private final LongSupplier appliedIndex;
@@ -38,7 +38,7 @@ public final class RightsGuard {
             final SessionTable sessions,
             final CommandVersion version,
             final LongSupplier appliedIndex) {
-        machine = stateMachine instanceof GuardedStateMachine guarded ? guarded : null;
+        machine = stateMachine.stateGuard();
         this.sessions = sessions;
         this.version = version;
         this.appliedIndex = appliedIndex;
@@ -75,8 +75,8 @@ public final class RightsGuard {
         wasWhole = hasWholeLog.getAsBoolean();
     }
 
-    /** Returns the refusal for the payload of a command's entry, or null; see {@link GuardedStateMachine#screen}. */
-    public GuardedStateMachine.@Nullable Denial screen(
+    /** Returns the refusal for the payload of a command's entry, or null; see {@link StateGuard#screen}. */
+    public StateGuard.@Nullable Denial screen(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (machine == null || !machine.isGuarding()) {
             return null;

@@ -67,16 +67,6 @@ final class KvAccess {
         return callers;
     }
 
-    /** Returns whether a command, which may be invalid, may change what clients may do. */
-    static boolean changesRights(final DirectBuffer command, final int offset, final int length) {
-        final int wrapperLength = KvRequestLayout.HEADER_LENGTH + KvLogin.TOKEN_LENGTH;
-        int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
-        if (operation == KvRequestLayout.AS_USER && length > wrapperLength) {
-            operation = KvRequestLayout.operation(command, offset + wrapperLength);
-        }
-        return operation == KvRequestLayout.CHANGE_RIGHTS || operation == KvRequestLayout.SET_STRICT;
-    }
-
     /**
      * Decides whether the current request may be executed. If the request contains a token, first unwraps the inner request.
      *

@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.statemachine.GuardedStateMachine.Denial;
+import io.balsa.statemachine.StateGuard.Denial;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;

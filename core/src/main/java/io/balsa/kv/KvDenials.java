@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-import io.balsa.statemachine.GuardedStateMachine.Denial;
+import io.balsa.statemachine.StateGuard.Denial;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;

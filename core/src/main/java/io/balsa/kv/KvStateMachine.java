@@ -8,8 +8,8 @@ import io.balsa.kv.store.StoreLoader;
 import io.balsa.kv.store.StoreSnapshot;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
-import io.balsa.statemachine.GuardedStateMachine;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed until the method returns. The response writer needs a capacity of at
  * least {@link KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
-public final class KvStateMachine implements TimedStateMachine, GuardedStateMachine {
+public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
     private final StoreRoom room;
     private @Nullable Timers timers;
@@ -226,23 +226,8 @@ public final class KvStateMachine implements TimedStateMachine, GuardedStateMach
 
     /** @hidden */
     @Override
-    public boolean isGuarding() {
-        return parts.access.callers().isEnabled();
-    }
-
-    /** @hidden */
-    @Override
-    public boolean changesRights(final DirectBuffer command, final int offset, final int length) {
-        return KvAccess.changesRights(command, offset, length);
-    }
-
-    /** @hidden */
-    @Override
-    public @Nullable Denial screen(
-            final String user, final int version, final DirectBuffer command, final int offset, final int length) {
-        return version < KvRequestLayout.STRICT_ACCESS_SINCE
-                ? null
-                : KvDenials.of(parts.access.callers().identify(user, command, offset, length));
+    public StateGuard stateGuard() {
+        return new KvGuard(() -> parts.access.callers());
     }
 
     /** See {@link KvCallers#of}. */

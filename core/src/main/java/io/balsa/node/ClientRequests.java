@@ -21,8 +21,8 @@ import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotRequests;
-import io.balsa.statemachine.GuardedStateMachine;
-import io.balsa.statemachine.GuardedStateMachine.Denial;
+import io.balsa.statemachine.StateGuard;
+import io.balsa.statemachine.StateGuard.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
@@ -69,7 +69,7 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer substitute =
-            new UnsafeBuffer(new byte[CommandFrame.ENTRY_HEAD_LENGTH + GuardedStateMachine.MAX_SUBSTITUTE_LENGTH]);
+            new UnsafeBuffer(new byte[CommandFrame.ENTRY_HEAD_LENGTH + StateGuard.MAX_SUBSTITUTE_LENGTH]);
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
     private @Nullable UnsafeBuffer whyNoReads;

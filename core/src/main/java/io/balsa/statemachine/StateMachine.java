@@ -151,6 +151,15 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
+     * Returns what the node must know about the rights in this state, or null. The node calls this once, at its start.
+     *
+     * @hidden only the key-value store uses it
+     */
+    default @Nullable StateGuard stateGuard() {
+        return null;
+    }
+
+    /**
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same
      * commands. The method may take a long time. {@link StateHash} helps to compute it. The default of 0 means that the
      * state cannot be compared.

@@ -89,7 +89,7 @@ final class GuardedNodeTest {
         start(2);
 
         cluster.await(() -> isTrusted(2));
-        assertThat(stores[2].isGuarding()).isTrue();
+        assertThat(stores[2].stateGuard().isGuarding()).isTrue();
     }
 
     @Test
@@ -103,7 +103,7 @@ final class GuardedNodeTest {
 
         cluster.await(() -> stores[2].size() > 0 && isTrusted(2));
 
-        assertThat(stores[2].isGuarding()).isTrue();
+        assertThat(stores[2].stateGuard().isGuarding()).isTrue();
     }
 
     @Test
@@ -122,10 +122,10 @@ final class GuardedNodeTest {
         // The leader runs without its sync agent.
         cluster.await(() -> {
             cluster.node(1).invokedAgents().consensus().invoke();
-            return stores[2].isGuarding() && stores[1].size() == 1;
+            return stores[2].stateGuard().isGuarding() && stores[1].size() == 1;
         });
 
-        assertThat(stores[1].isGuarding()).isFalse();
+        assertThat(stores[1].stateGuard().isGuarding()).isFalse();
         cluster.pause(1, false);
         cluster.assertAlike();
     }

@@ -4,7 +4,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state machine whose state says what each client may do. This interface is internal. The node gives two more guarantees:
+ * Tells the node about the rights in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives two more
+ * guarantees:
  *
  * <ul>
  *   <li>It never answers with rights older than those that it has already enforced, not even after a restart.
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the apply thread. No method may change the state. Ownership: buffers are borrowed until the method returns.
  */
-public interface GuardedStateMachine extends StateMachine {
+public interface StateGuard {
     /** Maximum length of {@link Denial#substitute} in bytes. */
     int MAX_SUBSTITUTE_LENGTH = 16;
 
