@@ -6,6 +6,7 @@ import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of a comparison, saved as {@code comparison.json} beside its forks. The file exists from the start, at first without verdicts.
@@ -46,7 +47,7 @@ public record ComparisonRecord(
     public static final int SCHEMA_VERSION = 1;
 
     /** Returns a copy in which {@code question} is replaced. */
-    ComparisonRecord asking(final Question other) {
+    public ComparisonRecord asking(final Question other) {
         return new ComparisonRecord(
                 schemaVersion,
                 id,
@@ -63,6 +64,12 @@ public record ComparisonRecord(
                 problems,
                 remarks,
                 cutShort);
+    }
+
+    /** Returns a copy with more remarks. */
+    public ComparisonRecord remarking(final List<String> more) {
+        final List<String> all = Stream.concat(remarks.stream(), more.stream()).distinct().toList();
+        return new ComparisonRecord(schemaVersion, id, kind, startedAt, question, elapsedSeconds, blocks, settings, armA, armB, verdicts, allocations, problems, all, cutShort);
     }
 
     /** Returns a copy with the results. */

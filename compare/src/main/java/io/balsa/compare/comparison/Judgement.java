@@ -6,6 +6,7 @@ import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.Starts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public final class Judgement {
         for (final String key : keys) {
             final List<ForkRecord> measuredA = measured(forks, key, armA);
             final List<ForkRecord> measuredB = measured(forks, key, armB);
-            if (!measuredA.isEmpty() && !measuredB.isEmpty()) {
+            if (!measuredA.isEmpty() && !measuredB.isEmpty() && !Starts.areIn(forks)) {
                 allocations.add(AllocationChange.of(key, measuredA, measuredB, 1 - question.alpha() / keys.size()));
             }
         }

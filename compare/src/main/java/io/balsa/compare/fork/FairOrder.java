@@ -13,17 +13,18 @@ import java.util.Random;
  *
  * <p>Threading: one thread.
  */
-final class FairOrder<T> {
+public final class FairOrder<T> {
     private final Random random;
     private List<T> last = List.of();
     private boolean isDrawn;
 
-    FairOrder(final Random random) {
+    /** Creates an order. */
+    public FairOrder(final Random random) {
         this.random = random;
     }
 
     /** Returns the participants that still take part, in the order of the next round. */
-    List<T> next(final List<T> present) {
+    public List<T> next(final List<T> present) {
         final List<T> next = new ArrayList<>(isDrawn ? last : present);
         if (isDrawn) {
             Collections.reverse(next);

@@ -1,5 +1,9 @@
 package io.balsa.compare.fork;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -20,6 +24,26 @@ public final class LatencyHistogram {
     /** Returns an empty histogram. Recording a value allocates no memory. */
     public static Histogram create() {
         return new Histogram(LOWEST_NS, HIGHEST_NS, SIGNIFICANT_DIGITS);
+    }
+
+    /** Returns a histogram, compressed and in Base64. */
+    public static String encode(final Histogram histogram) {
+        final ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+        final int length = histogram.encodeIntoCompressedByteBuffer(buffer);
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
+    }
+
+    /**
+     * Reverses {@link #encode}.
+     *
+     * @throws IllegalArgumentException if the text is damaged
+     */
+    public static Histogram decode(final String text) {
+        try {
+            return Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(Base64.getDecoder().decode(text)), 0);
+        } catch (final DataFormatException e) {
+            throw new IllegalArgumentException("not a histogram: cause=" + e.getMessage(), e);
+        }
     }
 
     /** Records a latency in ns. A value outside the range counts as the nearest valid one. */

@@ -5,11 +5,13 @@ import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.SignedRank;
+import io.balsa.compare.verdict.Starts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -47,9 +49,11 @@ public final class ForkFigures {
     /** Returns how much arm B differs from arm A, keyed by the name of the figure. The forks must have run alternately. */
     public static Map<String, Estimate> effects(final List<ForkRecord> forks, final String armA, final String armB) {
         final Map<String, Estimate> effects = new LinkedHashMap<>();
+        final boolean areStarts = Starts.areIn(forks);
+        final int fewest = areStarts ? Starts.FEWEST_PAIRS : SignedRank.fewestPairs(Question.CONFIDENCE);
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {
-            for (final Quantity quantity : QUANTITIES) {
-                if (pairs.armA().size() >= SignedRank.fewestPairs(Question.CONFIDENCE)
+            for (final Quantity quantity : areStarts ? List.of(LoadFigure.values()) : QUANTITIES) {
+                if (pairs.armA().size() >= fewest
                         && quantity.isIn(pairs.armA())
                         && quantity.isIn(pairs.armB())) {
                     effects.put(
@@ -74,6 +78,12 @@ public final class ForkFigures {
 
     private static void addBenchmark(final List<Figure> figures, final String name, final List<ForkRecord> forks) {
         final String unit = forks.get(0).unit();
+        if (Starts.areIn(forks)) {
+            for (final LoadFigure part : LoadFigure.values()) {
+                figures.add(figure(name + "." + part.figure(), unit, forks, start -> Math.exp(part.logOf(start))));
+            }
+            return;
+        }
         for (final Metric metric : Metric.values()) {
             figures.add(figure(name + "." + metric.figure(), unit, forks, fork -> Math.exp(metric.logOf(fork))));
         }

@@ -1,9 +1,7 @@
 package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
-import java.nio.ByteBuffer;
-import java.util.Base64;
-import java.util.zip.DataFormatException;
+import io.balsa.compare.fork.LatencyHistogram;
 import org.HdrHistogram.Histogram;
 
 /** Decodes the latencies of a fork. */
@@ -22,9 +20,8 @@ public final class ForkLatencies {
                     + fork.arm() + ", block=" + fork.block());
         }
         try {
-            return Histogram.decodeFromCompressedByteBuffer(
-                    ByteBuffer.wrap(Base64.getDecoder().decode(encoded)), 0);
-        } catch (final DataFormatException | IllegalArgumentException e) {
+            return LatencyHistogram.decode(encoded);
+        } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "not a histogram: benchmark=" + fork.key() + ", arm=" + fork.arm() + ", block=" + fork.block(), e);
         }

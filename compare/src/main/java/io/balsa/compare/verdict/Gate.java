@@ -26,6 +26,9 @@ public final class Gate {
             final List<ForkRecord> forks, final String armA, final String armB, final Question question) {
         final List<Verdict> family = new ArrayList<>();
         final List<ForkPairs> compared = ForkPairs.of(forks, armA, armB);
+        if (Starts.areIn(forks)) {
+            return Starts.judge(compared, question);
+        }
         for (final ForkPairs pairs : compared) {
             family.add(Judge.paired(pairs, question));
             family.addAll(TailVerdicts.paired(pairs, question));

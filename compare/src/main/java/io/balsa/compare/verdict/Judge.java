@@ -157,7 +157,7 @@ public final class Judge {
      * <p>If the effect is beyond the margin, the interval must shrink until it excludes 0. If the effect is within the margin, the interval
      * must shrink until it excludes the margin. The width of the interval is proportional to {@code 1 / sqrt(pairs)}.
      */
-    private static @Nullable Integer morePairs(final Estimate estimate, final Question question) {
+    static @Nullable Integer morePairs(final Estimate estimate, final Question question) {
         final double effect = estimate.effect();
         final boolean isSlower = effect > question.margin();
         final double room = isSlower ? effect : question.margin() - effect;

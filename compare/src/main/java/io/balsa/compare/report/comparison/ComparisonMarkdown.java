@@ -49,8 +49,8 @@ public final class ComparisonMarkdown {
                 .append(arm("A", record.armA()))
                 .append(String.format(
                         Locale.ROOT,
-                        "; %d forks, %s s.\n\n",
-                        comparison.forks(),
+                        "; %s, %s s.\n\n",
+                        comparison.trials(),
                         Format.count(record.elapsedSeconds())));
         record.problems()
                 .forEach(problem ->

@@ -40,6 +40,10 @@ public final class ComparisonPage {
         int number = 0;
         for (final Benchmark benchmark : comparison.benchmarks()) {
             final String anchor = "b" + number++;
+            if (comparison.hasClusters()) {
+                sections.append(new LoadSection(benchmark, anchor, record).render(charts));
+                continue;
+            }
             sections.append(new BenchmarkSection(benchmark, anchor, comparison).render());
             charts.addAll(new ForkCharts(
                             benchmark,
@@ -68,12 +72,12 @@ public final class ComparisonPage {
         final ComparisonRecord record = comparison.record();
         final String kind =
                 switch (record.kind()) {
-                    case BRANCHES -> "two commits, whose forks took turns";
+                    case BRANCHES -> comparison.hasClusters() ? "two clusters that took turns" : "two commits, whose forks took turns";
                     case SELF -> "a build compared with itself; the forks took turns";
                     case BASELINE -> "compared with saved forks of an earlier session";
                 };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "
-                + Format.count(record.elapsedSeconds()) + " s · " + comparison.forks() + " forks");
+                + Format.count(record.elapsedSeconds()) + " s · " + comparison.trials());
     }
 
     private static String banner(final Summary summary, final ComparisonRecord record) {

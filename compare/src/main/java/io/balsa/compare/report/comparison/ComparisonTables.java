@@ -6,6 +6,7 @@ import io.balsa.compare.report.EnvironmentFacts;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.Percent;
+import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,9 @@ final class ComparisonTables {
 
     /** Returns the time that was measured for one arm (one side of the comparison), as text with a unit. */
     static String level(final Benchmark benchmark, final Verdict verdict, final List<ForkRecord> arm) {
+        if (Starts.areIn(arm)) {
+            return LoadSection.level(verdict, arm);
+        }
         final OptionalDouble level = benchmark.level(verdict, arm);
         if (level.isEmpty() || !Double.isFinite(level.getAsDouble())) {
             return Words.NONE;

@@ -176,11 +176,11 @@ final class ForkCharts {
         return y;
     }
 
-    private Chart latency() {
+    Chart latency() {
         return new Chart(
                 group + "-latency",
                 PercentileCurve.KIND,
-                "Latency by percentile, all operations of all forks",
+                "Latency by percentile, all measured operations",
                 PercentileCurve.x(),
                 List.of(
                         new Chart.Series(armA, PercentileCurve.y(Benchmark.latencies(benchmark.armA())), COLOR_A),

@@ -5,6 +5,7 @@ import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.report.FlameLinks;
+import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,16 @@ public record SavedComparison(
                 .toList();
         return new SavedComparison(
                 directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
+    }
+
+    /** Returns whether the arms are clusters, see {@link Starts}. */
+    boolean hasClusters() {
+        return benchmarks.stream().anyMatch(benchmark -> Starts.areIn(benchmark.forks()));
+    }
+
+    /** Returns the number of forks or starts, with that word. */
+    String trials() {
+        return forks + (hasClusters() ? " starts of a cluster" : " forks");
     }
 
     private static List<Benchmark> benchmarksOf(final ComparisonRecord record, final List<ForkRecord> forks) {

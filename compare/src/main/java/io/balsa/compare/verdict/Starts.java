@@ -1,0 +1,121 @@
+package io.balsa.compare.verdict;
+
+import io.balsa.compare.fork.ForkRecord;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.commons.statistics.descriptive.Variance;
+import org.apache.commons.statistics.distribution.TDistribution;
+
+/**
+ * Judges clusters that took turns under a load. One start of a cluster is saved like a fork, and its turns like iterations.
+ *
+ * <p>The turns of one start share its compiled code, its leader and its files. So each pair of starts gives only one ratio, however many
+ * turns it has. A start needs nearly a minute to warm up, so ten minutes give about four pairs. That is too few for a rank test.
+ *
+ * <p>Four ratios also say little about their own variance: they may agree by chance. The variance is therefore averaged with an expected
+ * variance, and Student's t gains the degrees of freedom of that expectation (Smyth 2004, see {@link SessionSpread}). The expected variance
+ * is the measured noise of the turns, plus a fixed difference between starts. Its weight falls as more pairs are measured. {@code
+ * StartsTest} checks the error rates, also for starts that differ twice as much as expected.
+ */
+public final class Starts {
+    /** The unit that marks a record as the start of a cluster. */
+    public static final String UNIT = "ns/command";
+    /** Prefix of the details that give the mean time of a command in a stage, in nanoseconds. */
+    public static final String STAGE = "stage.";
+    /** The detail that gives the seconds of load until the cluster reached its full speed. */
+    public static final String FULL_SPEED = "fullSpeed";
+    /** The detail that gives the JIT compiler's share of the processor time in the turns. */
+    public static final String COMPILER = "compilerShare";
+    /** Minimum number of pairs. One pair shows nothing about the difference between starts. */
+    public static final int FEWEST_PAIRS = 2;
+
+    /** Expected standard deviation of the ratio between two starts of one build, apart from the noise of their turns. */
+    private static final double BETWEEN_STARTS = Math.log(1.04);
+    /** The expected variance weighs as much as this many pairs. */
+    private static final int KNOWN = 4;
+
+    private Starts() {}
+
+    /** Returns whether records are starts of clusters. A comparison never mixes starts and forks. */
+    public static boolean areIn(final List<ForkRecord> records) {
+        return !records.isEmpty() && records.get(0).unit().equals(UNIT);
+    }
+
+    /** Returns a value of a start that explains the verdicts, but gets none itself. */
+    public static Optional<Double> detail(final ForkRecord start, final String name) {
+        return Optional.ofNullable(start.percentiles().get(name));
+    }
+
+    /** Returns the mean time in each stage, in the order of the stages. */
+    public static Map<String, Double> stages(final List<ForkRecord> starts) {
+        return starts.stream()
+                .flatMap(start -> start.percentiles().entrySet().stream())
+                .filter(detail -> detail.getKey().startsWith(STAGE))
+                .collect(Collectors.groupingBy(
+                        detail -> detail.getKey().substring(STAGE.length()),
+                        LinkedHashMap::new,
+                        Collectors.averagingDouble(Map.Entry::getValue)));
+    }
+
+    /** Returns one verdict for each load and {@link LoadFigure}. A load with too few pairs has no verdicts. */
+    static List<Verdict> judge(final List<ForkPairs> loads, final Question asked) {
+        final List<Verdict> family = new ArrayList<>();
+        for (final ForkPairs pairs : loads) {
+            if (pairs.armA().size() >= FEWEST_PAIRS) {
+                Arrays.stream(LoadFigure.values()).forEach(figure -> family.add(judge(pairs, figure, asked)));
+            }
+        }
+        return Gate.judge(family, asked);
+    }
+
+    private static Verdict judge(final ForkPairs pairs, final LoadFigure figure, final Question asked) {
+        final Question question = figure.ask(asked);
+        final Estimate estimate = estimate(pairs, figure, asked.confidence());
+        final Verdict verdict = new Verdict(
+                figure.keyIn(pairs.key()),
+                question.answer(estimate),
+                figure == LoadFigure.PROCESSOR ? Metric.PROCESSOR_TIME : Metric.WALL_TIME,
+                estimate,
+                null,
+                Margin.of(question),
+                null,
+                List.of(figure + " of B against A: " + estimate));
+        return verdict.outcome() == Outcome.INCONCLUSIVE
+                ? verdict.with(Judge.morePairs(estimate, question), List.of())
+                : verdict;
+    }
+
+    static Estimate estimate(final ForkPairs pairs, final LoadFigure figure, final double confidence) {
+        final double[] ratios = pairs.logRatios(figure);
+        final int n = ratios.length;
+        final double ofTurns = IntStream.range(0, n)
+                .mapToDouble(pair -> varianceByTurns(pairs.armA().get(pair), pairs.armB().get(pair)))
+                .average()
+                .orElseThrow();
+        final double expected = Math.pow(figure.noise(), 2) * (BETWEEN_STARTS * BETWEEN_STARTS + ofTurns);
+        final int degrees = KNOWN + n - 1;
+        final double error = Math.sqrt((KNOWN * expected + (n - 1) * Variance.of(ratios).getAsDouble()) / degrees / n);
+        final double effect = Arrays.stream(ratios).average().orElseThrow();
+        final TDistribution t = TDistribution.of(degrees);
+        final double half = error * t.inverseSurvivalProbability((1 - confidence) / 2);
+        final double p = 2 * t.survivalProbability(Math.abs(effect) / error);
+        return new Estimate(effect, effect - half, effect + half, confidence, p, n);
+    }
+
+    /** Returns the variance that the noise of the turns adds to the ratio of a pair. */
+    private static double varianceByTurns(final ForkRecord one, final ForkRecord other) {
+        final double timeOfOne = Math.exp(LoadFigure.RATE.logOf(one));
+        final double timeOfOther = Math.exp(LoadFigure.RATE.logOf(other));
+        // Use each turn's rate relative to its start's rate. A logarithm would give a stalled turn more weight than it has in the total.
+        final double[] rounds = IntStream.range(0, Math.min(one.iterations().size(), other.iterations().size()))
+                .mapToDouble(round -> timeOfOther / other.iterations().get(round).time() - timeOfOne / one.iterations().get(round).time())
+                .toArray();
+        return Variance.of(rounds).getAsDouble() / rounds.length;
+    }
+}
