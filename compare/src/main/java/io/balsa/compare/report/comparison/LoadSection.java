@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,8 +41,7 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
         return stages(load).stream()
                 .filter(stage -> sign * stage.growthNs() > 0)
                 .max(Comparator.comparingDouble(stage -> sign * stage.growthNs()))
-                .map(stage -> "Look at the stage \"%s\", which changed most in %s: from %s to %s."
-                        .formatted(stage.name(), load.key(), time(stage.beforeNs()), time(stage.afterNs())));
+                .map(stage -> String.format(Locale.ROOT, "Look at the stage \"%s\", which changed most in %s: from %s to %s.", stage.name(), load.key(), time(stage.beforeNs()), time(stage.afterNs())));
     }
 
     private record Stage(String name, double beforeNs, double afterNs) {
@@ -72,7 +72,7 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
         for (final Stage stage : stages(load)) {
             stages.row(stage.name(), time(stage.beforeNs()), time(stage.afterNs()), (stage.growthNs() < 0 ? "-" : "+") + time(Math.abs(stage.growthNs())));
         }
-        return """
+        return String.format(Locale.ROOT, """
                 <section class="benchmark" id="%1$s">
                 <h2>%2$s</h2>
                 <div class="charts one" data-group="%1$s-latency"></div>
@@ -81,7 +81,7 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
                 %4$s<h3>Starts</h3>
                 <p>Each pair of starts counts once in a verdict. Processor time is per command, for nodes and client, without the compiler.</p>
                 %5$s</section>
-                """.formatted(
+                """,
                         anchor,
                         Words.html(load.key()),
                         Words.html(changedStage(load).orElse("")),
