@@ -1,5 +1,6 @@
 package io.balsa.bench.cluster;
 
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.ClusterException;
@@ -25,11 +26,16 @@ public interface BenchCluster extends AutoCloseable {
 
     /**
      * Returns how long a node's commands have spent in each processing stage so far. The result is empty if the node records no times, or
-     * if its disk is on another machine.
+     * if the cluster was already running. The times are on the clock of this process.
      *
      * @throws StorageException if the file with the times cannot be read
      */
     Optional<StageFile> stageTimes(int nodeId);
+
+    /** Returns the processor time of the processes that this object has started, including load generators on its machines. */
+    default ProcessUse use() {
+        return ProcessUse.NONE;
+    }
 
     /** Stops the nodes that this object has started, and deletes their data. */
     @Override

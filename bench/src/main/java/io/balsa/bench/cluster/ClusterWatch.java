@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 
 /**
@@ -34,9 +35,13 @@ public final class ClusterWatch implements AutoCloseable {
      * @throws IllegalArgumentException if an address is invalid
      */
     public ClusterWatch(final List<String> addresses, final long clusterId, final boolean oneProcess) {
+        this(addresses, oneProcess, address -> StatusProbe.of(address, clusterId));
+    }
+
+    ClusterWatch(final List<String> addresses, final boolean oneProcess, final Function<String, StatusProbe> opener) {
         this.addresses = addresses;
         this.oneProcess = oneProcess;
-        addresses.forEach(address -> probes.add(StatusProbe.of(address, clusterId)));
+        addresses.forEach(address -> probes.add(opener.apply(address)));
     }
 
     /**
@@ -82,7 +87,7 @@ public final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    private List<NodeAnswer> askEach() {
+    List<NodeAnswer> askEach() {
         final List<NodeAnswer> answers = new ArrayList<>();
         for (int i = 0; i < probes.size(); i++) {
             try {
@@ -94,7 +99,7 @@ public final class ClusterWatch implements AutoCloseable {
         return answers;
     }
 
-    private static void pause() {
+    static void pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         } catch (final InterruptedException e) {

@@ -1,7 +1,9 @@
 package io.balsa.bench.cluster;
 
+import io.balsa.bench.machine.LocalMachine;
+import io.balsa.bench.machine.NodeFolder;
 import io.balsa.client.ClientConfig;
-import io.balsa.client.FreePorts;
+import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.NodeProfile;
@@ -10,6 +12,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.node.StageFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,10 +61,9 @@ public final class InProcessCluster implements BenchCluster {
      */
     public static InProcessCluster create(final Path place, final Path logs, final NodeProfile profile)
             throws IOException {
-        final List<Integer> ports = FreePorts.find(ProcessCluster.FIRST_PORT, 2 * SIZE);
         final List<Member> members = new ArrayList<>();
         for (int i = 0; i < SIZE; i++) {
-            members.add(new Member(i + 1, HOST, ports.get(2 * i), ports.get(2 * i + 1)));
+            members.add(new Member(i + 1, HOST, LocalMachine.takePort(), LocalMachine.takePort()));
         }
         return new InProcessCluster(
                 NodeFolder.create(place),
@@ -108,7 +110,8 @@ public final class InProcessCluster implements BenchCluster {
 
     @Override
     public Optional<StageFile> stageTimes(final int nodeId) {
-        return NodeFolder.stageTimes(directoryOf(nodeId));
+        final Path file = directoryOf(nodeId).resolve(StageFile.NAME);
+        return Files.exists(file) ? Optional.of(StageFile.read(new FileDisk(), file)) : Optional.empty();
     }
 
     private Path directoryOf(final int nodeId) {

@@ -1,44 +1,56 @@
 package io.balsa.bench.cluster;
 
+import io.balsa.bench.machine.JavaProgram;
+import io.balsa.bench.machine.LocalMachine;
+import io.balsa.bench.machine.Machine;
+import io.balsa.bench.machine.SshSettings;
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.StatusReport;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.ClusterProcesses;
-import io.balsa.kv.tools.NodeProcess;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.StageFile;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.StringJoiner;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
- * Three nodes in separate processes, with their data in a temporary directory.
+ * Nodes in separate processes, with their data in temporary directories. Several such clusters can run side by side.
  *
- * <p>No node survives the run. {@link #close} kills the nodes and deletes their data. If this process dies, each node exits by itself.
+ * <p>No node survives the run. {@link #close}, which also runs after Ctrl-C, kills the nodes and deletes their data. If this process dies,
+ * each node exits by itself.
  */
 public final class ProcessCluster implements BenchCluster {
-    /** Number of nodes. */
+    /** Default number of nodes. */
     public static final int SIZE = 3;
 
-    /** First port to try. It depends on the process id, so that two runs that start at the same moment do not choose the same ports. */
-    static final int FIRST_PORT = 17_400 + (int) (ProcessHandle.current().pid() % 100) * 20;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
-
-    private final NodeFolder folder;
+    private final ClusterSpec spec;
     private final Path logs;
-    private final ClusterProcesses processes;
+    private final LocalMachine local;
+    private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
+    private final Thread hook = new Thread(this::stop, "bench-cluster-shutdown");
+    private ClusterKeys keys = new ClusterKeys(clusterId, null);
     private boolean closed;
 
-    private ProcessCluster(final NodeFolder folder, final Path logs, final ClusterProcesses processes) {
-        this.folder = folder;
+    private ProcessCluster(final ClusterSpec spec, final Path logs, final LocalMachine local) {
+        this.spec = spec;
         this.logs = logs;
-        this.processes = processes;
+        this.local = local;
     }
 
     /**
@@ -48,91 +60,209 @@ public final class ProcessCluster implements BenchCluster {
      * @param logs directory for the nodes' output, written when the cluster is closed
      * @throws IOException if the directory cannot be created
      */
+    public static ProcessCluster create(final Path place, final Path logs, final ClusterSpec spec) throws IOException {
+        final ProcessCluster cluster = new ProcessCluster(spec, logs, new LocalMachine(place));
+        Runtime.getRuntime().addShutdownHook(cluster.hook);
+        return cluster;
+    }
+
+    /** Prepares three nodes of the store on this machine. */
     public static ProcessCluster create(final Path place, final Path logs, final NodeProfile profile)
             throws IOException {
         return create(place, logs, profile, false);
     }
 
-    /** Prepares a cluster, with or without TLS. Clients that this process creates afterwards get matching TLS settings. */
+    /** Prepares three nodes of the store on this machine, with or without TLS. */
     public static ProcessCluster create(
             final Path place, final Path logs, final NodeProfile profile, final boolean hasTls) throws IOException {
-        final NodeFolder folder = NodeFolder.create(place);
-        final List<String> arguments = new ArrayList<>(profile.jvmArguments());
-        arguments.add(
-                "-D" + KvServer.PARENT_PROPERTY + "=" + ProcessHandle.current().pid());
-        final NodeProfile owned = new NodeProfile(arguments, profile.nodeProperties());
-        final ClusterProcesses plain = ClusterProcesses.create(folder.path(), SIZE, FIRST_PORT, owned);
-        return new ProcessCluster(folder, logs, hasTls ? plain.withTls() : plain);
+        return create(place, logs, new ClusterSpec(JavaProgram.of(KvServer.class), profile, hasTls, Topology.DEFAULT, new SshSettings("", "", "")));
     }
 
     @Override
     public void start() {
-        processes.start();
-        processes.awaitLeader(START_TIMEOUT);
+        try {
+            if (spec.hasTls()) {
+                keys = new ClusterKeys(clusterId, Path.of(local.folder(), "tls"));
+            }
+            for (int i = 0; i < spec.topology().nodes(); i++) {
+                nodes.add(new ClusterNode(i + 1, local));
+            }
+            for (final ClusterNode node : nodes) {
+                node.configure(spec, settingsOf(node));
+            }
+            for (final ClusterNode node : nodes) {
+                node.start();
+            }
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+        awaitLeader();
+    }
+
+    /**
+     * Each node gets its own list of members, which leads through the relays of its links. No node sets {@code advertise}: an announced
+     * address would replace the entries of these lists, and bypass the relays.
+     */
+    private Properties settingsOf(final ClusterNode node) throws IOException {
+        final Topology topology = spec.topology();
+        final int nodeId = node.member().nodeId();
+        final Properties settings = topology.applyTo(spec.nodes()).nodeProperties();
+        final StringJoiner members = new StringJoiner(",");
+        for (final ClusterNode other : nodes) {
+            members.add(other.behind(topology.delayNs(nodeId, other.member().nodeId())).toString());
+        }
+        settings.setProperty("members", members.toString());
+        settings.setProperty("cluster.id", Long.toString(clusterId));
+        settings.putAll(keys.ofNode(nodeId, node.machine()));
+        if (nodeId == topology.slowNodeId()) {
+            // A leader follows only its own list. So this node hands over if it wins an election, and no other leader does.
+            settings.setProperty(
+                    "leader.preferred",
+                    IntStream.range(1, nodeId).mapToObj(Integer::toString).collect(Collectors.joining(",")));
+        }
+        return settings;
+    }
+
+    /** Returns the id of the cluster. */
+    public long clusterId() {
+        return clusterId;
+    }
+
+    /** Returns the client addresses of a started cluster, separated by commas. */
+    public String clientAddresses() {
+        return nodes.stream().map(node -> node.member().clientAddress()).collect(Collectors.joining(","));
     }
 
     @Override
     public ClientConfig.Builder clientConfig() {
-        return ClientConfig.builder().members(processes.clientAddresses()).clusterId(processes.clusterId());
+        return ClientConfig.builder().members(clientAddresses()).clusterId(clusterId).tls(keys.client());
     }
 
+    /** Returns the machines that send the load to a started cluster, at least one. */
+    public List<Machine> loadMachines() {
+        return List.of(local);
+    }
+
+    /** Starts a client program, see {@link Machine#spawn}. It gets the cluster's TLS settings, and ends with the cluster. */
+    public Process spawn(final Machine machine, final JavaProgram program, final List<String> jvmFlags, final Path errors)
+            throws IOException {
+        final List<String> flags = new ArrayList<>(jvmFlags);
+        flags.addAll(keys.clientFlags(machine));
+        return machine.spawn(program.commandOn(machine, flags), errors);
+    }
+
+    /** Watches the nodes that have not been killed. */
     @Override
     public ClusterWatch watch() {
         return new ClusterWatch(
-                processes.nodes().stream()
-                        .map(node -> node.member().clientAddress())
-                        .toList(),
-                processes.clusterId(),
-                false);
+                nodes.stream().filter(node -> node.pid() != 0).map(node -> node.member().clientAddress()).toList(),
+                false,
+                keys::probe);
     }
 
     @Override
     public Optional<StageFile> stageTimes(final int nodeId) {
-        return NodeFolder.stageTimes(processes.node(nodeId).dataDirectory());
+        return node(nodeId).stageTimes();
     }
 
-    /** Waits until all running nodes follow one leader, and returns the leader. */
+    @Override
+    public ProcessUse use() {
+        return local.use();
+    }
+
+    /** Stops (SIGSTOP) or continues the nodes and the spawned clients. */
+    public void pause(final boolean isPaused) throws IOException {
+        local.pause(isPaused);
+    }
+
+    /** @throws ClusterException if a node has stopped by itself, or a host has failed */
+    public void check() {
+        try {
+            for (final ClusterNode node : nodes) {
+                node.check(logs);
+            }
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Waits until all running nodes follow one leader, and returns the leader. It is never the slow follower. */
     public int awaitLeader() {
-        return processes.awaitLeader(START_TIMEOUT);
+        final long startNs = System.nanoTime();
+        try (ClusterWatch watch = watch()) {
+            while (true) {
+                check();
+                final List<NodeAnswer> answers = watch.askEach();
+                final Optional<String> problem = LeaderCheck.problem(answers);
+                final StatusReport first = answers.get(0).report();
+                if (problem.isEmpty() && first != null && first.leaderId() != spec.topology().slowNodeId()) {
+                    return first.leaderId();
+                }
+                if (System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
+                    throw new ClusterException(problem.orElse("the slow follower stays leader") + "; see the logs in " + logs);
+                }
+                ClusterWatch.pause();
+            }
+        }
     }
 
-    /** Returns the process id of a node; 0 if it is not running. */
+    /** Returns the process id of a node on its machine; 0 if the node was killed. */
     public long pid(final int nodeId) {
-        return processes.node(nodeId).pid();
+        return node(nodeId).pid();
     }
 
     /** Kills a node with SIGKILL and waits until its process has ended. */
     public void kill(final int nodeId) {
-        processes.node(nodeId).kill();
+        try {
+            node(nodeId).kill();
+        } catch (final IOException e) {
+            throw failure(e);
+        }
     }
 
     /** Starts a killed node again and waits until it follows the leader. */
     public void restart(final int nodeId) {
-        processes.node(nodeId).start();
-        processes.awaitLeader(START_TIMEOUT);
+        try {
+            node(nodeId).start();
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+        awaitLeader();
     }
 
-    /**
-     * Kills all nodes, saves their output and deletes their data. After Ctrl-C, two threads may call this method at the same time. The
-     * second thread waits for the first.
-     */
+    private ClusterNode node(final int nodeId) {
+        return nodes.get(nodeId - 1);
+    }
+
+    /** The message of a {@link FileSystemException} is only a path, so its type is added. */
+    private static ClusterException failure(final IOException e) {
+        return new ClusterException(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+    }
+
+    /** Saves the output of all nodes, kills them and deletes their data. */
     @Override
-    public synchronized void close() {
+    public void close() {
+        stop();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (final IllegalStateException e) {
+            // The JVM is shutting down.
+            return;
+        }
+    }
+
+    /** After Ctrl-C, two threads may call this method at the same time. The second thread waits for the first. */
+    private synchronized void stop() {
         if (closed) {
             return;
         }
         closed = true;
-        processes.close();
+        // A log that cannot be saved, for example from a failed host, must not keep the other nodes running.
+        nodes.forEach(node -> CloseHelper.quietClose(() -> node.saveLog(logs)));
         try {
-            for (final NodeProcess node : processes.nodes()) {
-                if (Files.exists(node.logFile()) && Files.isDirectory(logs)) {
-                    final Path target = logs.resolve("node-" + node.member().nodeId() + ".log");
-                    Files.copy(node.logFile(), target, StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-            folder.close();
+            local.close();
         } catch (final IOException e) {
-            throw new ClusterException("cannot delete the nodes' data: folder=" + folder.path() + ", cause=" + e, e);
+            throw new ClusterException("cannot delete the nodes' data: folder=" + local.folder() + ", cause=" + e, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.bench.peers;
 
-import io.balsa.bench.cluster.NodeFolder;
+import io.balsa.bench.machine.NodeFolder;
 import io.balsa.compare.platform.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;

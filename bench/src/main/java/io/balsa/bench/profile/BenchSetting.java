@@ -16,10 +16,12 @@ public enum BenchSetting {
     /** How long the idle machine is checked for late wake-ups of threads. */
     HICCUP_SECONDS("hiccup.seconds", Kind.SECONDS, "3"),
     /**
-     * Length of the warm-up before the first measurement. The warm-up lets the JIT compiler compile the hot code. It uses the same number
-     * of outstanding commands as the largest closed loop.
+     * Shortest warm-up before the first measurement. The warm-up continues until the JIT compiler and the rate have settled. It uses the
+     * same number of outstanding commands as the largest closed loop.
      */
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
+    /** Longest warm-up. 0 means ten times {@code warmup.seconds}, but no extension if {@code warmup.seconds} is below 5. */
+    WARMUP_LIMIT_SECONDS("warmup.limit.seconds", Kind.NUMBER, "0"),
     /** Bytes of each command, key and headers included. */
     COMMAND_BYTES("command.bytes", Kind.COUNT, "256"),
     /** Number of different keys that the commands write to. */
@@ -63,6 +65,22 @@ public enum BenchSetting {
     KNEE_SECONDS("knee.seconds", Kind.SECONDS, "5"),
     /** Where the nodes run: each in its own process, or all in this JVM. */
     CLUSTER_FORM("cluster.form", Kind.FORM, "processes"),
+    /** Number of nodes. */
+    CLUSTER_NODES("cluster.nodes", Kind.COUNT, "3"),
+    /** Delay of each message between two nodes, in each direction. */
+    CLUSTER_DELAY_MS("cluster.delay.ms", Kind.OBJECTIVE, "0"),
+    /** Further delay of each message to and from the last node, which stays a follower. */
+    CLUSTER_SLOW_FOLLOWER_MS("cluster.slow.follower.ms", Kind.OBJECTIVE, "0"),
+    /** The machines of the nodes, as ssh names them, separated by commas; empty for this machine. */
+    HOSTS_NODES("hosts.nodes", Kind.TEXT, ""),
+    /** The machines that send the load, separated by commas; empty for this machine. */
+    HOSTS_LOAD("hosts.load", Kind.TEXT, ""),
+    /** The program {@code java} on other machines. */
+    HOSTS_JAVA("hosts.java", Kind.TEXT, "java"),
+    /** Directory for jars and data on other machines. A relative path starts in the home directory. */
+    HOSTS_DIR("hosts.dir", Kind.TEXT, ".cache/balsa-bench"),
+    /** A configuration file for ssh; empty for the user's own configuration. */
+    HOSTS_SSH_CONFIG("hosts.ssh.config", Kind.TEXT, ""),
     /** How many times the leader is killed; 0 for never. */
     FAILOVER_KILLS("failover.kills", Kind.NUMBER, "2"),
     /** Rate of the load during which the leader is killed, in commands per second. */
@@ -137,6 +155,7 @@ public enum BenchSetting {
         PERCENTILE("a number above 0 and below 100"),
         OBJECTIVE("a number of milliseconds (0 or more), or an empty value"),
         FORM("processes or in-process"),
+        TEXT("any text"),
         FLAG("true or false"),
         PATTERN("a regular expression"),
         LISTS("a list such as 'size=3,5; batch=16', or an empty value"),
@@ -209,6 +228,7 @@ public enum BenchSetting {
                 case OBJECTIVE ->
                     value.isEmpty() || (Double.parseDouble(value) >= 0 && Double.parseDouble(value) <= 60_000);
                 case FORM -> List.of("processes", "in-process").contains(value);
+                case TEXT -> true;
                 case FLAG -> List.of("true", "false").contains(value);
                 case PATTERN -> Pattern.compile(value) != null;
                 case LISTS -> value.isEmpty() || LISTS_OF_VALUES.matcher(value).matches();

@@ -1,4 +1,4 @@
-package io.balsa.bench.cluster;
+package io.balsa.bench.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

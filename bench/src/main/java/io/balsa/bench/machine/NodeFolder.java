@@ -1,15 +1,12 @@
-package io.balsa.bench.cluster;
+package io.balsa.bench.machine;
 
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.ProcessLock;
-import io.balsa.disk.FileDisk;
-import io.balsa.disk.StorageException;
-import io.balsa.node.StageFile;
+import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +49,7 @@ public final class NodeFolder implements AutoCloseable {
             final ProcessLock lock = ProcessLock.tryTake(file);
             if (lock != null) {
                 final NodeFolder folder = new NodeFolder(file, lock);
-                Files.createDirectories(folder.path);
+                OwnerOnly.createDirectories(folder.path);
                 return folder;
             }
         }
@@ -81,16 +78,6 @@ public final class NodeFolder implements AutoCloseable {
     /** Returns the path. */
     public Path path() {
         return path;
-    }
-
-    /**
-     * Returns the stage times that a node has written into its data directory so far. The result is empty if the node records no times.
-     *
-     * @throws StorageException if the file cannot be read
-     */
-    static Optional<StageFile> stageTimes(final Path dataDirectory) {
-        final Path file = dataDirectory.resolve(StageFile.NAME);
-        return Files.exists(file) ? Optional.of(StageFile.read(new FileDisk(), file)) : Optional.empty();
     }
 
     /** Deletes the folder and its contents. */

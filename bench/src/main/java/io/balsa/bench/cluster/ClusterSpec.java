@@ -1,0 +1,43 @@
+package io.balsa.bench.cluster;
+
+import io.balsa.bench.machine.JavaProgram;
+import io.balsa.bench.machine.SshSettings;
+import io.balsa.bench.profile.Profile;
+import io.balsa.kv.KvServer;
+import io.balsa.kv.tools.NodeProfile;
+
+/**
+ * Everything that is needed to start a {@link ProcessCluster}.
+ *
+ * @param program the program of a node. It gets {@code --config FILE} after its own arguments. It must exit when the process in the system
+ *     property {@link KvServer#PARENT_PROPERTY} ends.
+ * @param nodes JVM flags and settings of the nodes
+ * @param hasTls whether all connections use TLS
+ * @param ssh how to use the hosts of the topology
+ */
+public record ClusterSpec(JavaProgram program, NodeProfile nodes, boolean hasTls, Topology topology, SshSettings ssh) {
+    /** Returns the key-value store of this build, with the node settings and the topology of a profile. */
+    public static ClusterSpec of(final Profile profile) {
+        return new ClusterSpec(
+                JavaProgram.of(KvServer.class),
+                profile.nodes(),
+                false,
+                Topology.of(profile.settings()),
+                SshSettings.of(profile.settings()));
+    }
+
+    /** Returns this cluster with another build, JDK or service. */
+    public ClusterSpec withProgram(final JavaProgram other) {
+        return new ClusterSpec(other, nodes, hasTls, topology, ssh);
+    }
+
+    /** Returns this cluster with other JVM flags and node settings. */
+    public ClusterSpec withNodes(final NodeProfile other) {
+        return new ClusterSpec(program, other, hasTls, topology, ssh);
+    }
+
+    /** Returns this cluster with or without TLS. */
+    public ClusterSpec withTls(final boolean isOn) {
+        return new ClusterSpec(program, nodes, isOn, topology, ssh);
+    }
+}

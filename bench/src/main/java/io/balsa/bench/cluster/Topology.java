@@ -1,0 +1,101 @@
+package io.balsa.bench.cluster;
+
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.kv.tools.NodeProfile;
+import io.balsa.node.NodeSetting;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * How many nodes a cluster has, where they run, and how far apart they are.
+ *
+ * @param nodes number of nodes, 1 to {@link #MAX_NODES}
+ * @param delayMs added delay of each message between two nodes; a round trip grows by twice this time
+ * @param slowFollowerMs further delay of each message to and from the last node; 0 for none
+ * @param hosts machines that take the nodes in turn; empty for this machine
+ * @param loadHosts machines that send the load; empty for this machine
+ */
+public record Topology(int nodes, double delayMs, double slowFollowerMs, List<String> hosts, List<String> loadHosts) {
+    /** Maximum number of nodes. */
+    public static final int MAX_NODES = 9;
+
+    /** Three nodes on this machine, without a delay. */
+    public static final Topology DEFAULT = new Topology(3, 0, 0, List.of(), List.of());
+
+    /** An election takes two round trips. The timeout must be well above that, or candidates keep interrupting each other. */
+    private static final int ROUND_TRIPS_PER_ELECTION_TIMEOUT = 5;
+
+    /** @throws IllegalArgumentException if the values contradict each other */
+    public Topology {
+        hosts = List.copyOf(hosts);
+        loadHosts = List.copyOf(loadHosts);
+        if (nodes < 1 || nodes > MAX_NODES) {
+            throw new IllegalArgumentException("a cluster has 1 to " + MAX_NODES + " nodes: nodes=" + nodes);
+        }
+        if (nodes == 1 && delayMs + slowFollowerMs > 0) {
+            throw new IllegalArgumentException("a delay between nodes needs at least two nodes: nodes=1");
+        }
+        if (hosts.size() > nodes) {
+            throw new IllegalArgumentException("more hosts than nodes: hosts=" + hosts.size() + ", nodes=" + nodes
+                    + "; name machines for the load with --load-hosts");
+        }
+        if (hosts.isEmpty() && !loadHosts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "other machines cannot send load to nodes on loopback; name the machines of the nodes with --hosts");
+        }
+    }
+
+    /** Returns the topology that settings describe. */
+    public static Topology of(final BenchSettings settings) {
+        return new Topology(
+                settings.integer(BenchSetting.CLUSTER_NODES),
+                settings.number(BenchSetting.CLUSTER_DELAY_MS),
+                settings.number(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS),
+                names(settings.text(BenchSetting.HOSTS_NODES)),
+                names(settings.text(BenchSetting.HOSTS_LOAD)));
+    }
+
+    private static List<String> names(final String list) {
+        return list.isEmpty() ? List.of() : Stream.of(list.split(",", -1)).map(String::strip).toList();
+    }
+
+    /** Returns the id of the slow follower; 0 if there is none. */
+    public int slowNodeId() {
+        return slowFollowerMs > 0 ? nodes : 0;
+    }
+
+    /** Returns the added delay of a message from one node to another. */
+    public long delayNs(final int fromId, final int toId) {
+        final boolean isSlow = fromId == slowNodeId() || toId == slowNodeId();
+        return fromId == toId ? 0 : Math.round((delayMs + (isSlow ? slowFollowerMs : 0)) * 1e6);
+    }
+
+    /** Raises the election timeout of a profile to suit the delays, unless the profile sets the timeout itself. */
+    public NodeProfile applyTo(final NodeProfile profile) {
+        final Properties settings = new Properties();
+        settings.putAll(profile.nodeProperties());
+        final double timeoutMs = ROUND_TRIPS_PER_ELECTION_TIMEOUT * 2 * (delayMs + slowFollowerMs);
+        final long ticks = Math.round(timeoutMs / NodeSetting.TICK_MS.valueIn(settings));
+        if (ticks > NodeSetting.ELECTION_TICKS.valueIn(settings)) {
+            settings.putIfAbsent(NodeSetting.ELECTION_TICKS.key(), Long.toString(ticks));
+        }
+        return new NodeProfile(profile.jvmArguments(), settings);
+    }
+
+    /** Returns a description, such as {@code 5 nodes, 20 ms apart}. Different topologies have different descriptions. */
+    public String describe() {
+        return nodes
+                + (nodes == 1 ? " node" : " nodes")
+                + (hosts.isEmpty() ? "" : " on " + String.join(", ", hosts))
+                + (delayMs == 0 ? "" : ", " + millis(delayMs) + " apart")
+                + (slowFollowerMs == 0 ? "" : ", one follower " + millis(slowFollowerMs) + " further away")
+                + (loadHosts.isEmpty() ? "" : ", load from " + String.join(", ", loadHosts));
+    }
+
+    private static String millis(final double ms) {
+        return BigDecimal.valueOf(ms).stripTrailingZeros().toPlainString() + " ms";
+    }
+}

@@ -1,0 +1,211 @@
+package io.balsa.bench.machine;
+
+import io.balsa.bench.probe.ProcessMeter;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.client.FreePorts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/** The machine of this process. */
+public final class LocalMachine implements Machine {
+    private static final int FIRST_PORT = 17_400;
+    private static final int PORTS = 2_000;
+    /** The start depends on the process id, so that two runs that start at the same moment do not choose the same ports. */
+    private static int nextPort = FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % PORTS);
+
+    private static final long KILL_SECONDS = 10;
+
+    private final NodeFolder folder;
+    private final String address;
+    private final Map<Long, ProcessHandle> processes = new HashMap<>();
+    private final Map<Path, Path> installed = new HashMap<>();
+    private final List<DelayRelay> relays = new ArrayList<>();
+    private final ProcessMeter meter = new ProcessMeter();
+    private @Nullable Process pauser;
+    private boolean isClosed;
+
+    /** @param place parent of the temporary folder */
+    public LocalMachine(final Path place) throws IOException {
+        this(place, "127.0.0.1");
+    }
+
+    LocalMachine(final Path place, final String address) throws IOException {
+        this.address = address;
+        folder = NodeFolder.create(place);
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    @Override
+    public String folder() {
+        return folder.path().toString();
+    }
+
+    @Override
+    public long parentPid() {
+        return ProcessHandle.current().pid();
+    }
+
+    @Override
+    public long clockAheadNs() {
+        return 0;
+    }
+
+    @Override
+    public int freePort() {
+        return takePort();
+    }
+
+    /** Returns a free port. Later calls skip it, even if its node has not started yet, or is being restarted. */
+    public static synchronized int takePort() {
+        final int port = FreePorts.find(nextPort, 1).get(0);
+        nextPort = port + 1 < FIRST_PORT + PORTS ? port + 1 : FIRST_PORT;
+        return port;
+    }
+
+    @Override
+    public synchronized int relay(final int targetPort, final long delayNs) throws IOException {
+        checkOpen();
+        final int port = freePort();
+        relays.add(DelayRelay.start(address, port, targetPort, delayNs));
+        return port;
+    }
+
+    /** Copies a jar of a build directory. A build could replace the original, and a running process could then load no more classes. */
+    @Override
+    public synchronized String install(final Path classes) throws IOException {
+        checkOpen();
+        final Path original = classes.toAbsolutePath();
+        if (!installed.containsKey(original) && isReplaceable(original) && !folder().contains(File.pathSeparator)) {
+            installed.put(original, Files.copy(original, folder.path().resolve(installed.size() + ".jar")));
+        }
+        return installed.getOrDefault(original, original).toString();
+    }
+
+    private static boolean isReplaceable(final Path file) {
+        return Files.isRegularFile(file) && file.resolveSibling("").endsWith("target");
+    }
+
+    @Override
+    public synchronized void write(final String file, final byte[] content) throws IOException {
+        checkOpen();
+        Files.write(Path.of(file), content);
+    }
+
+    @Override
+    public boolean fetch(final String file, final Path target) throws IOException {
+        final boolean exists = Files.exists(Path.of(file));
+        if (exists) {
+            Files.copy(Path.of(file), target, StandardCopyOption.REPLACE_EXISTING);
+        }
+        return exists;
+    }
+
+    @Override
+    public long start(final List<String> command, final String log) throws IOException {
+        final Process process = launch(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log))));
+        process.getOutputStream().close();
+        return process.pid();
+    }
+
+    @Override
+    public Process spawn(final List<String> command, final Path errors) throws IOException {
+        return launch(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile())));
+    }
+
+    /** Holds the same lock as {@link #close}, so that {@code close} never misses a process that is starting. */
+    private synchronized Process launch(final ProcessBuilder builder) throws IOException {
+        checkOpen();
+        final Process process = builder.start();
+        processes.put(process.pid(), process.toHandle());
+        return process;
+    }
+
+    private void checkOpen() throws IOException {
+        if (isClosed) {
+            throw new IOException("the measurement is being stopped");
+        }
+    }
+
+    @Override
+    public synchronized boolean isRunning(final long pid) {
+        final ProcessHandle process = processes.get(pid);
+        return process != null && process.isAlive();
+    }
+
+    @Override
+    public synchronized void kill(final long pid) throws IOException {
+        final ProcessHandle process = processes.remove(pid);
+        if (process == null) {
+            return;
+        }
+        process.destroyForcibly();
+        try {
+            process.onExit().orTimeout(KILL_SECONDS, TimeUnit.SECONDS).join();
+        } catch (final CompletionException e) {
+            throw new IOException("a process does not stop: pid=" + pid + "; check whether its disk hangs", e);
+        }
+    }
+
+    @Override
+    public synchronized void pause(final boolean isPaused) throws IOException {
+        final String pids = processes.values().stream()
+                .filter(ProcessHandle::isAlive)
+                .map(process -> " " + process.pid())
+                .collect(Collectors.joining());
+        if (isPaused && pauser == null && !pids.isEmpty()) {
+            // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its input ends.
+            pauser = new ProcessBuilder("/bin/sh", "-c", "trap '' HUP INT TERM PIPE; kill -STOP" + pids + "; echo; read end; kill -CONT" + pids)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            pauser.getInputStream().read();
+        } else if (!isPaused && pauser != null) {
+            pauser.getOutputStream().close();
+            pauser.onExit().join();
+            pauser = null;
+        }
+    }
+
+    @Override
+    public synchronized ProcessUse use() {
+        return meter.read(processes.keySet());
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        processes.values().forEach(ProcessHandle::destroyForcibly);
+        CloseHelper.quietCloseAll(relays);
+        try (folder) {
+            pause(false);
+            for (final long pid : List.copyOf(processes.keySet())) {
+                kill(pid);
+            }
+        }
+    }
+}
