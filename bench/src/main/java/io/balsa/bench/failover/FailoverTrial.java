@@ -1,9 +1,9 @@
 package io.balsa.bench.failover;
 
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
-import io.balsa.bench.load.KvPort;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.OpenLoop;
@@ -53,7 +53,7 @@ public final class FailoverTrial {
     public FailoverRecord run(final int round) throws IOException, InterruptedException {
         final String tag = FailoverRecord.tag(round);
         final KvCommands commands = KvCommands.uniqueAppends(tag + "/", settings.integer(BenchSetting.COMMAND_BYTES));
-        try (KvPort port = new KvPort(cluster.clientConfig().build(), commands)) {
+        try (WorkloadPort port = new WorkloadPort(cluster.clientConfig(), commands)) {
             port.awaitConnected(CONNECT_TIMEOUT);
             final LoadWindow window = LoadWindow.of(
                     System.nanoTime(),
@@ -71,7 +71,7 @@ public final class FailoverTrial {
     }
 
     private Crash crashUnderLoad(
-            final KvPort port, final AckLedger ledger, final LoadWindow window, final LatencyTrack track)
+            final WorkloadPort port, final AckLedger ledger, final LoadWindow window, final LatencyTrack track)
             throws InterruptedException {
         final Arrivals arrivals = Arrivals.constant(settings.integer(BenchSetting.FAILOVER_RATE));
         // OpenLoop requires a LatencyTrack for service times. The track is never read, because only response times

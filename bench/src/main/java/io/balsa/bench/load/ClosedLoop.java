@@ -96,7 +96,7 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
             refused++;
             firstRefusal = firstRefusal == null ? failure : firstRefusal;
         } else if (nowNs >= window.measureFromNs() && nowNs < window.endNs()) {
-            latencies.record(nowNs, nowNs - sentNs);
+            latencies.record(nowNs, nowNs - sentNs, port.answeredKind());
             answeredInWindow++;
         }
         completed.lazySet(completed.getPlain() + 1);

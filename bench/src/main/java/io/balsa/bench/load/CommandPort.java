@@ -23,6 +23,11 @@ public interface CommandPort {
      */
     void poll(AnswerHandler handler, long maxWaitNs);
 
+    /** Returns the kind of the operation whose answer is being delivered, as an index into the kinds of the workload. */
+    default int answeredKind() {
+        return 0;
+    }
+
     /** Wakes a waiting {@link #poll}. Threading: any thread. */
     void wakeup();
 

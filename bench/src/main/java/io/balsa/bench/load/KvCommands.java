@@ -1,5 +1,10 @@
 package io.balsa.bench.load;
 
+import io.balsa.kv.KvResponseLayout;
+import io.balsa.bench.workload.Operation;
+import io.balsa.kv.KvStatus;
+import io.balsa.bench.workload.Workload;
+import java.util.List;
 import io.balsa.kv.KvRequestLayout;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -12,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A key is a prefix and ten digits. The bytes are prepared once. For each command, only the digits and the first bytes of the value
  * change. Threading: one thread. Ownership: the buffer is borrowed until the next {@link #encode}.
  */
-public final class KvCommands {
+public final class KvCommands implements Workload {
     /** Number of digits in a key. */
     public static final int KEY_DIGITS = 10;
 
@@ -59,6 +64,34 @@ public final class KvCommands {
      */
     public static KvCommands uniqueAppends(final String prefix, final int commandBytes) {
         return new KvCommands(KvRequestLayout.APPEND, prefix, commandBytes, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public List<String> kinds() {
+        return List.of("write");
+    }
+
+    @Override
+    public int next(final Operation operation) {
+        encode(operation.number());
+        operation.command(buffer, 0, length);
+        return 0;
+    }
+
+    @Override
+    public void onAnswer(final Operation operation, final DirectBuffer answer, final int offset, final int answerLength) {
+        checkStatus(answer, offset, answerLength);
+    }
+
+    /** Throws an exception unless a response of the store reports success. */
+    static void checkStatus(final DirectBuffer answer, final int offset, final int length) {
+        if (length < KvResponseLayout.HEADER_LENGTH) {
+            throw new IllegalStateException("truncated response");
+        }
+        final KvStatus status = KvStatus.of(KvResponseLayout.status(answer, offset));
+        if (status != KvStatus.OK) {
+            throw new IllegalStateException(status.name());
+        }
     }
 
     /** Encodes the command with this number. Numbers start at 0. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The results of a load generator.
  *
  * @param intended commands that were due in the measured part; for a closed loop, the commands sent
- * @param answered those of the {@code intended} commands that were answered before the end of the measured part
+ * @param answered commands that the cluster handled in the measured time; in an open loop, the intended ones minus the growth of the backlog
  * @param unanswered commands of the whole load that were never answered
  * @param refused commands of the whole load that were answered with a failure
  * @param firstRefusal the first of these failures
@@ -23,10 +23,7 @@ public record LoadResult(
         double measuredSeconds,
         LatencyTrack response,
         LatencyTrack service) {
-    /**
-     * Smallest share of an open loop's commands that must be answered before the measured part ends. With a smaller share, the results are
-     * meaningless.
-     */
+    /** Smallest share of an open loop's rate that the cluster must sustain. If the backlog grows, latencies are meaningless. */
     public static final double REQUIRED_SHARE = 0.99;
 
     /** Returns the answers per second in the measured part. */

@@ -25,12 +25,12 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
     private final LatencyTrack response;
     private final LatencyTrack service;
     private final ArrivalTimes arrivals;
+    private final Backlog backlog;
     private final SendTimes sendTimes = new SendTimes();
     private final AtomicLong completed = new AtomicLong();
     private long nextTag;
     private long nextDueNs;
     private long intendedInWindow;
-    private long answeredInWindow;
     private long refused;
     private @Nullable String firstRefusal;
 
@@ -53,6 +53,7 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
         this.window = window;
         this.response = response;
         this.service = service;
+        backlog = new Backlog(window);
         this.arrivals = arrivals.times(window.startNs());
         nextDueNs = this.arrivals.nextNs();
     }
@@ -68,7 +69,7 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
         final long unsent = skipUnsent();
         return new LoadResult(
                 intendedInWindow,
-                answeredInWindow,
+                backlog.handled(intendedInWindow),
                 sendTimes.outstanding() + unsent,
                 refused,
                 firstRefusal,
@@ -131,11 +132,9 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
             refused++;
             firstRefusal = firstRefusal == null ? failure : firstRefusal;
         } else if (dueNs >= window.measureFromNs()) {
-            response.record(nowNs, nowNs - dueNs);
+            response.record(nowNs, nowNs - dueNs, port.answeredKind());
             service.record(nowNs, nowNs - sentNs);
-            if (nowNs < window.endNs()) {
-                answeredInWindow++;
-            }
+            backlog.onAnswer(dueNs, nowNs);
         }
         completed.lazySet(completed.getPlain() + 1);
     }

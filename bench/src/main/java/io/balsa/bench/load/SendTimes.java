@@ -10,7 +10,7 @@ import java.util.Arrays;
  * number of outstanding commands.
  */
 final class SendTimes {
-    private static final int CAPACITY = 1 << 18;
+    static final int CAPACITY = 1 << 18;
     private static final int MASK = CAPACITY - 1;
     private static final long FREE = Long.MIN_VALUE;
 

@@ -22,6 +22,16 @@ public enum BenchSetting {
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Longest warm-up. 0 means ten times {@code warmup.seconds}, but no extension if {@code warmup.seconds} is below 5. */
     WARMUP_LIMIT_SECONDS("warmup.limit.seconds", Kind.NUMBER, "0"),
+    /** Class of the state machine that the nodes run; empty for the key-value store. */
+    SERVICE("service", Kind.NAME, ""),
+    /** What the clients send: {@code puts}, {@code ycsb-a} to {@code ycsb-f}, or a class that implements {@code Workload}. */
+    WORKLOAD("workload", Kind.NAME, "puts"),
+    /** Number of clients that share the load. With 0, the workload decides. */
+    WORKLOAD_CLIENTS("workload.clients", Kind.NUMBER, "0"),
+    /** Seed of the workload's random numbers. */
+    WORKLOAD_SEED("workload.seed", Kind.NUMBER, "1"),
+    /** Sizes of the values that the YCSB workloads write. Each size is equally likely. */
+    WORKLOAD_VALUE_BYTES("workload.value.bytes", Kind.COUNTS, "100,400,1000,2500"),
     /** Bytes of each command, key and headers included. */
     COMMAND_BYTES("command.bytes", Kind.COUNT, "256"),
     /** Number of different keys that the commands write to. */
@@ -156,6 +166,7 @@ public enum BenchSetting {
         OBJECTIVE("a number of milliseconds (0 or more), or an empty value"),
         FORM("processes or in-process"),
         TEXT("any text"),
+        NAME("a name without spaces"),
         FLAG("true or false"),
         PATTERN("a regular expression"),
         LISTS("a list such as 'size=3,5; batch=16', or an empty value"),
@@ -229,6 +240,7 @@ public enum BenchSetting {
                     value.isEmpty() || (Double.parseDouble(value) >= 0 && Double.parseDouble(value) <= 60_000);
                 case FORM -> List.of("processes", "in-process").contains(value);
                 case TEXT -> true;
+                case NAME -> value.matches("\\S*");
                 case FLAG -> List.of("true", "false").contains(value);
                 case PATTERN -> Pattern.compile(value) != null;
                 case LISTS -> value.isEmpty() || LISTS_OF_VALUES.matcher(value).matches();

@@ -1,10 +1,9 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.load.ClosedLoop;
 import io.balsa.bench.load.CommandPort;
-import io.balsa.bench.load.KvCommands;
-import io.balsa.bench.load.KvPort;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.profile.BenchSetting;
@@ -28,18 +27,14 @@ public final class LoadProfiler implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final double NS_PER_SECOND = 1e9;
-    private static final String KEY_PREFIX = "bench/";
-    private static final int RETAINED_BYTES = 64 << 20;
 
     private final ProcessCluster cluster;
-    private final KvCommands commands;
-    private final KvPort port;
+    private final WorkloadPort port;
     private final int outstanding;
 
     private LoadProfiler(
-            final ProcessCluster cluster, final KvCommands commands, final KvPort port, final int outstanding) {
+            final ProcessCluster cluster, final WorkloadPort port, final int outstanding) {
         this.cluster = cluster;
-        this.commands = commands;
         this.port = port;
         this.outstanding = outstanding;
     }
@@ -62,18 +57,10 @@ public final class LoadProfiler implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "bench-cluster-shutdown"));
         try {
             cluster.start();
-            final KvCommands commands = KvCommands.puts(
-                    KEY_PREFIX,
-                    profile.settings().integer(BenchSetting.COMMAND_BYTES),
-                    profile.settings().integer(BenchSetting.KEYS));
-            final KvPort port = new KvPort(
-                    cluster.clientConfig()
-                            .maxOutstanding(outstanding)
-                            .retainedBytes(RETAINED_BYTES)
-                            .build(),
-                    commands);
-            final LoadProfiler profiler = new LoadProfiler(cluster, commands, port, outstanding);
+            final WorkloadPort port = WorkloadPort.open(cluster.clientConfig(), profile.settings());
+            final LoadProfiler profiler = new LoadProfiler(cluster, port, outstanding);
             port.awaitConnected(CONNECT_TIMEOUT);
+            port.prepare(() -> {});
             profiler.load(port, profile.settings().seconds(BenchSetting.WARMUP_SECONDS) / 2);
             return profiler;
         } catch (final RuntimeException | IOException e) {
@@ -123,7 +110,7 @@ public final class LoadProfiler implements AutoCloseable {
 
     private void load(final CommandPort through, final double seconds) throws IOException {
         final LoadWindow window = LoadWindow.of(System.nanoTime(), 0, Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
-        port.begin(commands);
+        port.begin();
         final LatencyTrack track = new LatencyTrack(
                 "profiled",
                 window.measureFromNs(),

@@ -60,6 +60,7 @@ final class AddedFields {
         }
         if (load.get("numbers") instanceof ObjectNode numbers) {
             List.of("hiccup", "refusedShare", "othersShare").forEach(field -> putNull(numbers, field));
+            numbers.withObjectProperty("operations");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.bench.result;
 
+import java.util.Map;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.stats.LatencySummary;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ratePerSecond intended rate of an open loop; 0 for a closed loop
  * @param arrivals how the commands of an open loop are spread over time; null for a closed loop
  * @param arrivalSeed seed of the gaps between POISSON arrivals, else null
- * @param commandBytes size of each command
+ * @param commandBytes mean size of the requests
  * @param warmupSeconds length of the load before the measured part
  * @param measuredSeconds length of the measured part
  * @param startSeconds start of the measured part, counted from the start of the run
@@ -68,6 +69,7 @@ public record LoadRecord(
      * @param allocatedBytesPerCommand heap allocated by the leader's agent threads for one command
      * @param syncsPerCommand syncs of the log per command, on all nodes together
      * @param collections garbage collections on all nodes together
+     * @param operations response time of each kind of operation; empty if the workload has only one kind
      */
     public record Numbers(
             double commandsPerSecond,
@@ -81,7 +83,8 @@ public record LoadRecord(
             double cpuMicrosPerCommand,
             double allocatedBytesPerCommand,
             double syncsPerCommand,
-            long collections) {}
+            long collections,
+ Map<String, LatencySummary> operations) {}
 
     /** Returns the tag that identifies a load's service times in its {@code .hlog} file. */
     public static String serviceTag(final String name) {

@@ -140,13 +140,18 @@ public final class RunDirectory {
         return EnvironmentFile.read(path);
     }
 
+    /** Returns the file for raw latencies, relative to the run's directory. */
+    public static String hlog(final String name) {
+        return "hlog/" + name + ".hlog";
+    }
+
     /**
      * Saves raw latencies.
      *
      * @return the file, relative to the run's directory
      */
     public String writeHistograms(final String name, final List<Histogram> intervals) throws IOException {
-        final String file = "hlog/" + name + ".hlog";
+        final String file = hlog(name);
         HistogramLog.write(path.resolve(file), intervals);
         return file;
     }

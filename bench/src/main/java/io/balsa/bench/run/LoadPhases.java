@@ -1,13 +1,14 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.stats.LatencyLog;
+import java.nio.file.Path;
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterEvents;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.ClosedLoop;
-import io.balsa.bench.load.KvCommands;
-import io.balsa.bench.load.KvPort;
 import io.balsa.bench.load.LoadGenerator;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
@@ -30,7 +31,6 @@ import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -39,7 +39,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +55,10 @@ public final class LoadPhases implements AutoCloseable {
     /** How long to wait until a node has written the time that commands spent in each stage. A node writes these times every 100 ms. */
     private static final long STAGES_WRITTEN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    /** Stage times are sorted into intervals after the load, for all stages at once. */
+    private static final int INTERVALS_IN_MEMORY = 64;
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final String KEY_PREFIX = "bench/";
-    private static final int OPEN_LOOP_OUTSTANDING = 1 << 16;
-    private static final int RETAINED_BYTES = 64 << 20;
     /**
      * Shortest time between two queries to the nodes, even if the histogram intervals are shorter. More frequent queries would add
      * noticeable load to the nodes.
@@ -71,8 +70,7 @@ public final class LoadPhases implements AutoCloseable {
     private final BenchSettings settings;
     private final RunDirectory directory;
     private final Progress progress;
-    private final KvCommands commands;
-    private final KvPort port;
+    private final WorkloadPort port;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
     /**
@@ -92,15 +90,9 @@ public final class LoadPhases implements AutoCloseable {
         this.settings = settings;
         this.directory = directory;
         this.progress = progress;
-        commands = KvCommands.puts(
-                KEY_PREFIX, settings.integer(BenchSetting.COMMAND_BYTES), settings.integer(BenchSetting.KEYS));
-        port = new KvPort(
-                cluster.clientConfig()
-                        .maxOutstanding(OPEN_LOOP_OUTSTANDING)
-                        .retainedBytes(RETAINED_BYTES)
-                        .build(),
-                commands);
+        port = WorkloadPort.open(cluster.clientConfig(), settings);
         port.awaitConnected(CONNECT_TIMEOUT);
+        port.prepare(progress::tick);
     }
 
     /** Waits until the cluster accepts commands. A client that was idle for a long time must connect again. */
@@ -116,7 +108,7 @@ public final class LoadPhases implements AutoCloseable {
     public LoadResult warmUp(final LoadSpec spec) throws InterruptedException {
         progress.phase("warm-up, %,d outstanding".formatted(spec.outstanding()), spec.totalSeconds());
         final LoadWindow window = window(spec);
-        port.begin(commands);
+        port.begin();
         final LatencyTrack track = track(spec.name(), window);
         final Future<LoadResult> load =
                 start(new ClosedLoop(port, spec.outstanding(), SystemNanoClock.INSTANCE, window, track));
@@ -132,38 +124,32 @@ public final class LoadPhases implements AutoCloseable {
      */
     public MeasuredLoad run(final LoadSpec spec) throws IOException, InterruptedException {
         final Arrivals arrivals = spec.arrivals();
-        return arrivals == null ? runClosed(spec) : runOpen(spec, arrivals);
-    }
-
-    private MeasuredLoad runClosed(final LoadSpec spec) throws IOException, InterruptedException {
-        progress.phase("closed loop, %,d outstanding".formatted(spec.outstanding()), spec.totalSeconds());
+        progress.phase(
+                arrivals == null ? "closed loop, %,d outstanding".formatted(spec.outstanding())
+                        : "open loop, %,d/s%s".formatted(spec.ratePerSecond(), arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : ""),
+                spec.totalSeconds());
         final LoadWindow window = window(spec);
-        port.begin(commands);
-        final LatencyTrack track = track(spec.name(), window);
-        return measure(spec, window, new ClosedLoop(port, spec.outstanding(), SystemNanoClock.INSTANCE, window, track));
-    }
-
-    private MeasuredLoad runOpen(final LoadSpec spec, final Arrivals arrivals)
-            throws IOException, InterruptedException {
-        final String spread = arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : "";
-        progress.phase("open loop, %,d/s%s".formatted(spec.ratePerSecond(), spread), spec.totalSeconds());
-        final LoadWindow window = window(spec);
-        port.begin(commands);
-        final LatencyTrack response = track(spec.name(), window);
-        final LatencyTrack service = track(LoadRecord.serviceTag(spec.name()), window);
-        final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
-        try {
-            return measure(
-                    spec, window, new OpenLoop(port, arrivals, SystemNanoClock.INSTANCE, window, response, service));
-        } finally {
-            pacer.close();
+        port.begin();
+        final Path file = directory.path().resolve(RunDirectory.hlog(spec.name()));
+        try (LatencyLog log = new LatencyLog(file, window.measureFromNs(), window.measuredNs(), intervalNs())) {
+            final LatencyTrack response = log.track(spec.name(), port.kinds());
+            final LatencyTrack hiccups = log.track(LoadRecord.hiccupTag(spec.name()), List.of());
+            if (arrivals == null) {
+                return measure(spec, window, hiccups, new ClosedLoop(port, spec.outstanding(), SystemNanoClock.INSTANCE, window, response));
+            }
+            final LatencyTrack service = log.track(LoadRecord.serviceTag(spec.name()), List.of());
+            final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
+            try {
+                return measure(spec, window, hiccups, new OpenLoop(port, arrivals, SystemNanoClock.INSTANCE, window, response, service));
+            } finally {
+                pacer.close();
+            }
         }
     }
 
-    private MeasuredLoad measure(final LoadSpec spec, final LoadWindow window, final LoadGenerator generator)
+    private MeasuredLoad measure(final LoadSpec spec, final LoadWindow window, final LatencyTrack hiccups, final LoadGenerator generator)
             throws IOException, InterruptedException {
         final double startSeconds = progress.elapsedSeconds() + spec.warmupSeconds();
-        final LatencyTrack hiccups = track(LoadRecord.hiccupTag(spec.name()), window);
         final HiccupWatch hiccupWatch = new HiccupWatch(window.measureFromNs(), window.endNs(), hiccups);
         try {
             final Future<LoadResult> load = start(generator);
@@ -187,7 +173,7 @@ public final class LoadPhases implements AutoCloseable {
             final long measuredNs = watch.isOneProcess() ? ownNs : ownNs + used.cpuNs();
             return new MeasuredLoad(
                     spec,
-                    commands.length(),
+                    port.meanRequestBytes(),
                     startSeconds,
                     result,
                     hiccups,
@@ -195,7 +181,7 @@ public final class LoadPhases implements AutoCloseable {
                     used,
                     completed,
                     events.events(),
-                    writeHistograms(spec, result, hiccups),
+                    RunDirectory.hlog(spec.name()),
                     stagesOf(spec, window, used.leaderId()));
         } finally {
             hiccupWatch.stop();
@@ -212,19 +198,6 @@ public final class LoadPhases implements AutoCloseable {
 
     private ClusterUsage usage(final List<StatusReport> reports) {
         return ClusterUsage.of(reports, watch.isOneProcess());
-    }
-
-    private String writeHistograms(final LoadSpec spec, final LoadResult result, final LatencyTrack hiccups)
-            throws IOException {
-        final List<Histogram> intervals = new ArrayList<>(result.response().intervals());
-        if (spec.kind() == LoadRecord.Kind.OPEN) {
-            intervals.addAll(result.service().intervals());
-        }
-        intervals.addAll(hiccups.intervals());
-        final String file = directory.writeHistograms(spec.name(), intervals);
-        // Release the histograms of the intervals, because each load's result stays in memory until the run ends.
-        List.of(result.response(), result.service(), hiccups).forEach(LatencyTrack::forgetIntervals);
-        return file;
     }
 
     private @Nullable StageRecord stagesOf(final LoadSpec spec, final LoadWindow window, final int leaderId)
@@ -279,7 +252,7 @@ public final class LoadPhases implements AutoCloseable {
                 tag,
                 window.measureFromNs(),
                 window.measuredNs(),
-                intervalNs(),
+                Math.max(intervalNs(), window.measuredNs() / INTERVALS_IN_MEMORY),
                 System.currentTimeMillis() + untilMeasuredMs);
     }
 

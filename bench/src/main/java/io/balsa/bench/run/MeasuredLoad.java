@@ -1,5 +1,7 @@
 package io.balsa.bench.run;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.load.Arrivals;
@@ -75,6 +77,8 @@ public record MeasuredLoad(
     private LoadRecord.Numbers numbers(final @Nullable Long limitNs) {
         final LatencySummary response = LatencySummary.of(result.response().total());
         final double commands = Math.max(1, completedMeanwhile);
+        final Map<String, LatencySummary> operations = new LinkedHashMap<>();
+        result.response().kinds().forEach((kind, track) -> operations.put(kind, LatencySummary.of(track.total())));
         return new LoadRecord.Numbers(
                 result.answeredPerSecond(),
                 response,
@@ -91,6 +95,6 @@ public record MeasuredLoad(
                 used.cpuNs() / NS_PER_US / commands,
                 used.leaderAllocatedBytes() / commands,
                 used.syncs() / commands,
-                used.collections());
+                used.collections(), operations);
     }
 }

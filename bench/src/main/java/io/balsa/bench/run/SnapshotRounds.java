@@ -1,9 +1,9 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
-import io.balsa.bench.load.KvPort;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.LatencySummary;
@@ -87,13 +87,11 @@ public final class SnapshotRounds implements AutoCloseable {
         final KvCommands probe = KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, 1);
         final int count = (int) (((long) megabytes << 20) / probe.valueLength());
         progress.phase("put %,d MB into the store".formatted(megabytes), 0);
-        final ClientConfig config =
-                cluster.clientConfig().maxOutstanding(FILLING_OUTSTANDING).build();
-        try (KvPort port = new KvPort(config, KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, Math.max(1, count)))) {
+        try (WorkloadPort port = new WorkloadPort(cluster.clientConfig(), KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, Math.max(1, count)))) {
             port.awaitConnected(CONNECT_TIMEOUT);
             final AtomicLong answered = new AtomicLong();
             for (long sent = 0; answered.get() < count; ) {
-                while (sent < count && port.offer(sent)) {
+                while (sent < count && sent - answered.get() < FILLING_OUTSTANDING && port.offer(sent)) {
                     sent++;
                 }
                 port.poll((tag, failure) -> onFilled(answered, failure), TimeUnit.MILLISECONDS.toNanos(10));

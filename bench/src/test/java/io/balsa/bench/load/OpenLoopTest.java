@@ -1,5 +1,8 @@
 package io.balsa.bench.load;
 
+import java.util.List;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -91,6 +94,29 @@ class OpenLoopTest {
         assertThat(result.unanswered()).isZero();
         assertThat(result.failure(RATE)).startsWith("rate missed: intended=1,000/s, achieved=");
         assertThat(result.answeredPerSecond()).isLessThan(0.6 * RATE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, 8, 1", "120, 1, 0", "900, 2, 0", "3000, 5, 1"})
+    void shouldJudgeOnlyTheBacklogOfADistantCluster(final long latencyMs, final long seconds, final long warmup) {
+        final LoadWindow window = LoadWindow.of(0, warmup * SECOND, seconds * SECOND, 5 * SECOND);
+        for (final Arrivals arrivals : List.of(Arrivals.constant(200), Arrivals.poisson(200, 7))) {
+            final SimulatedPort port = new SimulatedPort(latencyMs * MS, 100_000);
+            final LoadResult result = run(port, port, arrivals, window);
+            assertThat(result.failure(200)).isNull();
+            assertThat(result.answered()).isEqualTo(result.intended());
+        }
+
+        final SimulatedPort slow = new SimulatedPort(latencyMs * MS, 100_000).spacing(SECOND / 980);
+        assertThat(run(slow, slow, RATE, window).failure(RATE)).isEqualTo("rate missed: intended=1,000/s, achieved=980/s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10900, true", "12000, false"})
+    void shouldAcceptALateStallOnlyIfTheClusterCatchesUp(final long untilMs, final boolean isValid) {
+        final SimulatedPort port = new SimulatedPort(100 * US, 100_000).stall(9 * SECOND, untilMs * MS);
+
+        assertThat(run(port, RATE).failure(RATE) == null).isEqualTo(isValid);
     }
 
     @Test

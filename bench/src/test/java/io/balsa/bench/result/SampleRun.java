@@ -184,7 +184,7 @@ public final class SampleRun {
                         21.3,
                         0.4,
                         2.9,
-                        0),
+ 0, Map.of()),
                 events(),
                 file);
     }

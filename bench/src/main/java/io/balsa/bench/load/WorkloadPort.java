@@ -1,0 +1,376 @@
+package io.balsa.bench.load;
+
+import io.balsa.bench.workload.Operation;
+import org.agrona.concurrent.UnsafeBuffer;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import io.balsa.bench.workload.Workload;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.client.ReplyHandler;
+import java.util.List;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ResponseStatus;
+import io.balsa.bench.profile.BenchSetting;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+import io.balsa.client.PipelinedClient;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.Arrays;
+import java.time.Duration;
+
+/**
+ * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session.
+ *
+ * <p>Threading: see {@link CommandPort}. Allocates nothing in steady state, as long as the clients accept each request at once.
+ */
+public final class WorkloadPort implements CommandPort, AutoCloseable {
+    private static final long POLL_NS = 10_000_000;
+    /** A thread can block on one client only. While several clients expect answers, it polls them with this pause. */
+    private static final long PAUSE_NS = 20_000;
+
+    private static final int OUTSTANDING = 1 << 16;
+    private static final int RETAINED_BYTES = 64 << 20;
+    /** The clients share the two limits above, but each gets at least one of this many parts. */
+    private static final int MOST_SHARES = 256;
+
+    private static final int PREPARING_OUTSTANDING = 128;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Workload workload;
+    private final List<String> kinds;
+    private final RandomGenerator random;
+    private final Client[] clients;
+    private final ArrayDeque<Call> unused = new ArrayDeque<>();
+    private AnswerHandler handler = (tag, failure) -> {};
+    private long nextNumber;
+    /** Counts the calls of {@link #begin}. A late answer to an earlier load is not reported. */
+    private int load;
+
+    private int turn;
+    private int answeredKind;
+    private long requests;
+    private long requestBytes;
+    private long allPolledNs = System.nanoTime();
+    private volatile Client awaited;
+    private volatile boolean isWoken;
+
+    /** Opens the clients for the workload that the settings name; {@link #awaitConnected} waits for their sessions. */
+    public static WorkloadPort open(final ClientConfig.Builder config, final BenchSettings settings) {
+        final Workload workload = Workloads.of(settings);
+        final int set = settings.integer(BenchSetting.WORKLOAD_CLIENTS);
+        return new WorkloadPort(config, workload, set > 0 ? set : workload.clients(), settings.integer(BenchSetting.WORKLOAD_SEED));
+    }
+
+    /** Opens one client for a given workload. */
+    public WorkloadPort(final ClientConfig.Builder config, final Workload workload) {
+        this(config, workload, 1, 1);
+    }
+
+    private WorkloadPort(final ClientConfig.Builder config, final Workload workload, final int count, final long seed) {
+        this.workload = workload;
+        kinds = List.copyOf(workload.kinds());
+        random = new SplittableRandom(seed);
+        final int shares = Math.min(MOST_SHARES, Integer.highestOneBit(count));
+        final ClientConfig each = config.maxOutstanding(OUTSTANDING / shares).retainedBytes(RETAINED_BYTES / shares).build();
+        clients = new Client[count];
+        Arrays.setAll(clients, i -> new Client(each, OUTSTANDING / shares));
+        awaited = clients[0];
+    }
+
+    /** Starts another load on the same sessions. Its tags start at 0 again. */
+    public void begin() {
+        load++;
+        requests = 0;
+        requestBytes = 0;
+    }
+
+    /**
+     * Waits until the cluster accepts requests from every client.
+     *
+     * @throws IllegalStateException if this takes longer than the timeout
+     */
+    public void awaitConnected(final Duration timeout) {
+        final long startNs = System.nanoTime();
+        // Poll first, because the node may have closed a connection since the last poll.
+        for (int missing = pollAll(); missing > 0; missing = pollAll()) {
+            if (System.nanoTime() - startNs > timeout.toNanos()) {
+                throw new IllegalStateException("timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds()
+                        + ", clients=" + clients.length + ", withoutSession=" + missing
+                        + (missing < clients.length ? "; use fewer clients, or raise the nodes' limits of connections and sessions" : ""));
+            }
+            LockSupport.parkNanos(POLL_NS / 10);
+        }
+    }
+
+    /**
+     * Builds the initial state of the workload. Call this once for each cluster.
+     *
+     * @param tick called often, to show progress
+     * @throws IllegalStateException if a request fails
+     */
+    public void prepare(final Runnable tick) {
+        final long count = workload.preparations();
+        final Client client = clients[0];
+        final AnswerHandler check = (tag, failure) -> {
+            if (failure != null) {
+                throw new IllegalStateException("the workload's preparation failed: number=" + tag + ", cause=" + failure);
+            }
+        };
+        for (long sent = 0; sent < count || client.calls > 0; ) {
+            if (!client.session.isConnected()) {
+                awaitConnected(CONNECT_TIMEOUT);
+            }
+            for (; sent < count && client.calls < PREPARING_OUTSTANDING && client.isReady(); sent++) {
+                final Call call = start(client, sent, sent);
+                workload.prepare(call);
+                call.checkSent();
+            }
+            poll(check, POLL_NS);
+            tick.run();
+        }
+    }
+
+    @Override
+    public boolean offer(final long tag) {
+        final Client client = clients[turn];
+        if (!client.isReady()) {
+            return false;
+        }
+        turn = turn + 1 < clients.length ? turn + 1 : 0;
+        final Call call = start(client, tag, nextNumber++);
+        call.kind = workload.next(call);
+        call.checkSent();
+        if (call.kind < 0 || call.kind >= kinds.size()) {
+            throw new IllegalStateException("the workload returned an unknown kind: index=" + call.kind + ", kinds=" + kinds);
+        }
+        return true;
+    }
+
+    private Call start(final Client client, final long tag, final long number) {
+        final Call call = unused.isEmpty() ? new Call() : unused.pop();
+        call.client = client;
+        call.ofLoad = load;
+        call.tag = tag;
+        call.number = number;
+        call.kind = Operation.PREPARATION;
+        call.note = 0;
+        client.calls++;
+        return call;
+    }
+
+    @Override
+    public void poll(final AnswerHandler answers, final long maxWaitNs) {
+        handler = answers;
+        if (clients.length == 1) {
+            clients[0].poll(maxWaitNs);
+            return;
+        }
+        // An idle client needs a poll now and then, to keep its connection.
+        final boolean includesIdle = System.nanoTime() - allPolledNs > 10 * POLL_NS;
+        allPolledNs = includesIdle ? System.nanoTime() : allPolledNs;
+        int busy = 0;
+        int answered = 0;
+        for (final Client client : clients) {
+            if (includesIdle || client.calls > 0 || !client.isReady()) {
+                busy++;
+                awaited = client;
+                answered += client.poll(0);
+            }
+        }
+        if (answered == 0 && maxWaitNs > 0 && !isWoken) {
+            if (busy > 1) {
+                LockSupport.parkNanos(Math.min(PAUSE_NS, maxWaitNs));
+            } else {
+                awaited.poll(maxWaitNs);
+            }
+        }
+        isWoken = false;
+    }
+
+    /** Polls each client, and returns how many have no session. */
+    private int pollAll() {
+        int missing = 0;
+        for (final Client client : clients) {
+            client.poll(0);
+            missing += client.session.isConnected() ? 0 : 1;
+        }
+        return missing;
+    }
+
+    @Override
+    public void wakeup() {
+        isWoken = true;
+        awaited.session.wakeup();
+    }
+
+    /** Returns the names of the workload's kinds of operation. */
+    public List<String> kinds() {
+        return kinds;
+    }
+
+    @Override
+    public int answeredKind() {
+        return answeredKind;
+    }
+
+    /** Returns the mean length of the requests since {@link #begin}. */
+    public int meanRequestBytes() {
+        return (int) (requestBytes / Math.max(1, requests));
+    }
+
+    @Override
+    public void close() {
+        for (final Client client : clients) {
+            client.session.close();
+        }
+    }
+
+    /** A request that its client could not accept yet. */
+    private record Held(Call call, boolean isQuery, DirectBuffer bytes) {}
+
+    /** A session, and its unanswered operations by the sequence numbers of their requests. */
+    private final class Client implements ReplyHandler {
+        private final PipelinedClient session;
+        private final Call[] commands;
+        private final Call[] queries;
+        private final ArrayDeque<Held> held = new ArrayDeque<>();
+        private final int mask;
+        private int calls;
+
+        Client(final ClientConfig config, final int outstanding) {
+            commands = new Call[outstanding];
+            queries = new Call[outstanding];
+            mask = outstanding - 1;
+            session = new PipelinedClient(config, this);
+        }
+
+        boolean isReady() {
+            return held.isEmpty() && session.isConnected();
+        }
+
+        boolean trySend(final Call call, final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
+            final long sequence = isQuery ? session.offerQuery(buffer, offset, length) : session.offerCommand(buffer, offset, length);
+            if (sequence >= 0) {
+                (isQuery ? queries : commands)[(int) sequence & mask] = call;
+            }
+            return sequence >= 0;
+        }
+
+        int poll(final long maxWaitNs) {
+            final int answered = maxWaitNs > 0 ? session.poll(maxWaitNs) : session.poll();
+            for (Held next = held.peek(); next != null && trySend(next.call(), next.isQuery(), next.bytes(), 0, next.bytes().capacity()); next = held.peek()) {
+                held.remove();
+            }
+            return answered;
+        }
+
+        @Override
+        public void onCommandReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+            commands[(int) sequence & mask].onReply(status, buffer, offset, length);
+        }
+
+        @Override
+        public void onQueryReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+            queries[(int) sequence & mask].onReply(status, buffer, offset, length);
+        }
+    }
+
+    /** An operation in progress. */
+    private final class Call implements Operation {
+        private Client client = clients[0];
+        private int ofLoad;
+        private long tag;
+        private long number;
+        private int kind;
+        private long note;
+        private boolean isSent;
+
+        @Override
+        public long number() {
+            return number;
+        }
+
+        @Override
+        public int kind() {
+            return kind;
+        }
+
+        @Override
+        public RandomGenerator random() {
+            return random;
+        }
+
+        @Override
+        public void note(final long value) {
+            note = value;
+        }
+
+        @Override
+        public long note() {
+            return note;
+        }
+
+        @Override
+        public void command(final DirectBuffer buffer, final int offset, final int length) {
+            send(false, buffer, offset, length);
+        }
+
+        @Override
+        public void query(final DirectBuffer buffer, final int offset, final int length) {
+            send(true, buffer, offset, length);
+        }
+
+        private void send(final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
+            if (isSent) {
+                throw new IllegalStateException("the workload sent two requests at once for one operation; send the second in onAnswer");
+            }
+            if (!client.held.isEmpty() || !client.trySend(this, isQuery, buffer, offset, length)) {
+                final byte[] bytes = new byte[length];
+                buffer.getBytes(offset, bytes);
+                client.held.add(new Held(this, isQuery, new UnsafeBuffer(bytes)));
+            }
+            isSent = true;
+            requests++;
+            requestBytes += length;
+        }
+
+        void checkSent() {
+            if (!isSent) {
+                throw new IllegalStateException("the workload sent no request for an operation; call its command or query");
+            }
+        }
+
+        void onReply(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+            isSent = false;
+            final String failure = failure(status, buffer, offset, length);
+            if (!isSent) {
+                client.calls--;
+                unused.push(this);
+            }
+            if (ofLoad == load && (!isSent || failure != null)) {
+                // Report an operation once, even if the workload has sent another request before it threw.
+                ofLoad = -1;
+                answeredKind = kind;
+                handler.onAnswer(tag, failure != null && kind >= 0 && kinds.size() > 1 ? kinds.get(kind) + ": " + failure : failure);
+            }
+        }
+
+        private @Nullable String failure(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+            try {
+                if (status == ResponseStatus.OK) {
+                    workload.onAnswer(this, buffer, offset, length);
+                    return null;
+                }
+                if (status != ResponseStatus.QUERY_FAILED) {
+                    return status.name();
+                }
+                final String reason = buffer.getStringWithoutLengthUtf8(offset, length);
+                return workload.allowsRejection(this, reason) ? null : "the service rejected the request: " + reason;
+            } catch (final RuntimeException | AssertionError e) {
+                return Objects.requireNonNullElseGet(e.getMessage(), e::toString);
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.balsa.bench.load;
+
+import io.balsa.bench.profile.BenchSetting;
+import java.util.List;
+import io.balsa.bench.workload.Workload;
+import io.balsa.bench.profile.BenchSettings;
+
+/** Creates the workload that the settings name. */
+public final class Workloads {
+    private static final String BUILT_IN = "puts|ycsb-[a-f]";
+
+    private Workloads() {}
+
+    /** Returns whether the workload is one of those for the key-value store. */
+    public static boolean isBuiltIn(final BenchSettings settings) {
+        return settings.text(BenchSetting.WORKLOAD).matches(BUILT_IN);
+    }
+
+    /**
+     * Returns a new instance of the workload.
+     *
+     * @throws IllegalArgumentException if the settings name no usable workload
+     */
+    public static Workload of(final BenchSettings settings) {
+        final String name = settings.text(BenchSetting.WORKLOAD);
+        final int keys = settings.integer(BenchSetting.KEYS);
+        if (name.equals("puts")) {
+            return KvCommands.puts("bench/", settings.integer(BenchSetting.COMMAND_BYTES), keys);
+        }
+        if (isBuiltIn(settings)) {
+            return new Ycsb(name.charAt(name.length() - 1), keys, settings.integers(BenchSetting.WORKLOAD_VALUE_BYTES));
+        }
+        final Workload workload = NamedClass.create(
+                "workload", name, Workload.class, "use puts, ycsb-a to ycsb-f, or the full name of a class");
+        final List<String> kinds = workload.kinds();
+        final long valid = kinds.stream().filter(kind -> kind.matches("[\\w-]+")).distinct().count();
+        if (kinds.isEmpty() || valid < kinds.size() || workload.clients() < 1) {
+            throw new IllegalArgumentException("the workload is invalid: class=" + name + ", kinds=" + kinds + ", clients="
+                    + workload.clients() + "; it needs at least one client and one kind of operation,"
+                    + " and each kind needs its own name of letters, digits, '_' and '-'");
+        }
+        return workload;
+    }
+}

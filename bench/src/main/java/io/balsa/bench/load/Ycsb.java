@@ -1,0 +1,194 @@
+package io.balsa.bench.load;
+
+import io.balsa.bench.workload.Operation;
+import java.util.Locale;
+import org.agrona.concurrent.UnsafeBuffer;
+import java.util.SplittableRandom;
+import io.balsa.bench.workload.Workload;
+import java.util.List;
+import io.balsa.bench.profile.BenchSetting;
+import org.agrona.DirectBuffer;
+import io.balsa.kv.KvResponseLayout;
+import java.util.Arrays;
+import io.balsa.kv.KvRequestLayout;
+
+/**
+ * The core workloads A to F of the Yahoo! Cloud Serving Benchmark, for the key-value store.
+ *
+ * <p>A record is one value, so an update replaces all of it. Its key is the hash of its number, which spreads inserts over the key space.
+ * The value starts with the number, which each read checks. Allocates nothing.
+ */
+final class Ycsb implements Workload {
+    private static final String PREFIX = "ycsb/";
+    private static final int HASH_DIGITS = 16;
+    private static final int KEY_LENGTH = PREFIX.length() + HASH_DIGITS;
+    private static final int KEY_OFFSET = KvRequestLayout.HEADER_LENGTH;
+    private static final int VALUE_OFFSET = KEY_OFFSET + KEY_LENGTH;
+    private static final int SCAN_AFTER_OFFSET = KEY_OFFSET + PREFIX.length();
+    private static final int LONGEST_SCAN = 100;
+    /** YCSB draws from this many ranks and hashes them to records. So the hottest record gets 3.8%, however many there are. */
+    private static final long RANKS = 10_000_000_000L;
+    /** The note of an operation that has sent its write. */
+    private static final long WRITTEN = -1;
+
+    private enum Action { READ, UPDATE, INSERT, SCAN, READ_MODIFY_WRITE }
+
+    private final List<Action> actions;
+    private final int firstPercent;
+    private final boolean readsLatest;
+    private final int initialRecords;
+    private final int[] valueBytes;
+    private final UnsafeBuffer request;
+    /** Ring of the records whose inserts were answered. Answers to different clients arrive in any order. */
+    private final long[] inserted = new long[SendTimes.CAPACITY];
+
+    private long nextRecord;
+    /** All records below this number exist. */
+    private long records;
+
+    Ycsb(final char letter, final int records, final List<Integer> valueBytes) {
+        if (valueBytes.isEmpty() || valueBytes.stream().anyMatch(size -> size < Long.BYTES || size > KvRequestLayout.MAX_VALUE_LENGTH)) {
+            throw new IllegalArgumentException("bad value: key=" + BenchSetting.WORKLOAD_VALUE_BYTES.key() + ", found=" + valueBytes
+                    + ", expected=sizes from " + Long.BYTES + " to " + KvRequestLayout.MAX_VALUE_LENGTH);
+        }
+        actions = switch (letter) {
+            case 'a', 'b' -> List.of(Action.READ, Action.UPDATE);
+            case 'c' -> List.of(Action.READ);
+            case 'd' -> List.of(Action.READ, Action.INSERT);
+            case 'e' -> List.of(Action.SCAN, Action.INSERT);
+            default -> List.of(Action.READ, Action.READ_MODIFY_WRITE);
+        };
+        firstPercent = switch (letter) {
+            case 'a', 'f' -> 50;
+            case 'c' -> 100;
+            default -> 95;
+        };
+        readsLatest = letter == 'd';
+        initialRecords = records;
+        nextRecord = records;
+        this.records = records;
+        this.valueBytes = valueBytes.stream().mapToInt(Integer::intValue).toArray();
+        final byte[] bytes = new byte[VALUE_OFFSET + Arrays.stream(this.valueBytes).max().orElseThrow()];
+        new SplittableRandom(0).nextBytes(bytes);
+        request = new UnsafeBuffer(bytes);
+        request.putStringWithoutLengthAscii(KEY_OFFSET, PREFIX);
+    }
+
+    @Override
+    public List<String> kinds() {
+        return actions.stream().map(action -> action.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList();
+    }
+
+    @Override
+    public int clients() {
+        return 16;
+    }
+
+    @Override
+    public long preparations() {
+        return initialRecords;
+    }
+
+    @Override
+    public void prepare(final Operation operation) {
+        operation.note(WRITTEN);
+        put(operation, operation.number());
+    }
+
+    @Override
+    public int next(final Operation operation) {
+        final int kind = operation.random().nextInt(100) < firstPercent ? 0 : 1;
+        final Action action = actions.get(kind);
+        final long record = action == Action.INSERT ? nextRecord++ : choose(operation.random().nextDouble());
+        operation.note(action == Action.UPDATE ? WRITTEN : record);
+        switch (action) {
+            case UPDATE, INSERT -> put(operation, record);
+            case READ, READ_MODIFY_WRITE -> {
+                KvRequestLayout.putHeader(request, 0, KvRequestLayout.GET, KEY_LENGTH, 0, 0);
+                putKey(KEY_OFFSET, record);
+                operation.query(request, 0, VALUE_OFFSET);
+            }
+            case SCAN -> {
+                // A scan starts after a key. Without its last digit, the key sorts just before the record.
+                putKey(SCAN_AFTER_OFFSET, record);
+                scan(operation, KEY_LENGTH - 1, 1L + operation.random().nextInt(LONGEST_SCAN));
+            }
+        }
+        return kind;
+    }
+
+    @Override
+    public void onAnswer(final Operation operation, final DirectBuffer buffer, final int offset, final int length) {
+        KvCommands.checkStatus(buffer, offset, length);
+        final long record = operation.note();
+        if (record == WRITTEN) {
+            return;
+        }
+        final Action action = actions.get(operation.kind());
+        if (action == Action.SCAN) {
+            onScanned(operation, buffer, offset);
+        } else if (action == Action.INSERT) {
+            inserted[(int) (record % inserted.length)] = record;
+            while (inserted[(int) (records % inserted.length)] == records) {
+                records++;
+            }
+        } else if (buffer.getLong(offset + KvResponseLayout.HEADER_LENGTH) != record) {
+            throw new IllegalStateException("a read returned the value of another key: record=" + record);
+        } else if (action == Action.READ_MODIFY_WRITE) {
+            operation.note(WRITTEN);
+            put(operation, record);
+        }
+    }
+
+    /** Asks for the rest of a scan that did not fit into one response. */
+    private void onScanned(final Operation operation, final DirectBuffer buffer, final int offset) {
+        final int count = KvResponseLayout.count(buffer, offset);
+        if (count < 1 || count > operation.note()) {
+            throw new IllegalStateException("a scan returned a wrong number of records: found=" + count + ", expected=1 to " + operation.note());
+        }
+        if (count < operation.note() && KvResponseLayout.hasMore(buffer, offset)) {
+            int entry = offset + KvResponseLayout.HEADER_LENGTH;
+            for (int i = 1; i < count; i++) {
+                final int held = KvResponseLayout.entryHoldsValue(buffer, entry) ? KvResponseLayout.entryValueLength(buffer, entry) : 0;
+                entry += KvResponseLayout.ENTRY_HEADER_LENGTH + KvResponseLayout.entryKeyLength(buffer, entry) + held;
+            }
+            request.putBytes(SCAN_AFTER_OFFSET, buffer, entry + KvResponseLayout.ENTRY_HEADER_LENGTH, KEY_LENGTH);
+            scan(operation, KEY_LENGTH, operation.note() - count);
+        }
+    }
+
+    private long choose(final double uniform) {
+        return readsLatest ? records - 1 - Zipfian.rank(records, uniform) : Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), initialRecords);
+    }
+
+    private void scan(final Operation operation, final int afterLength, final long count) {
+        KvRequestLayout.putHeader(request, 0, KvRequestLayout.SCAN, PREFIX.length(), afterLength, count);
+        operation.note(count);
+        operation.query(request, 0, SCAN_AFTER_OFFSET + afterLength);
+    }
+
+    private void put(final Operation operation, final long record) {
+        final int length = valueBytes[operation.random().nextInt(valueBytes.length)];
+        KvRequestLayout.putHeader(request, 0, KvRequestLayout.PUT, KEY_LENGTH, length, 0);
+        putKey(KEY_OFFSET, record);
+        request.putLong(VALUE_OFFSET, record);
+        operation.command(request, 0, VALUE_OFFSET + length);
+    }
+
+    private void putKey(final int offset, final long record) {
+        request.putStringWithoutLengthAscii(offset, PREFIX);
+        final long hash = hash(record);
+        for (int i = 0; i < HASH_DIGITS; i++) {
+            request.putByte(offset + KEY_LENGTH - 1 - i, (byte) Character.forDigit((int) (hash >>> (4 * i)) & 0xF, 16));
+        }
+    }
+
+    /** Returns the 64-bit FNV-1a hash of a number. */
+    private static long hash(final long number) {
+        long hash = 0xCBF29CE484222325L;
+        for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
+            hash = (hash ^ ((number >>> shift) & 0xFF)) * 0x100000001B3L;
+        }
+        return hash;
+    }
+}
