@@ -1,20 +1,26 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.compare.LoadArm;
+import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.jmh.Handicap;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
+import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.NoiseStore;
 import io.balsa.compare.comparison.RecordedArms;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.report.Format;
 import io.balsa.compare.report.comparison.DetectionCurve;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Replay;
 import io.balsa.compare.verdict.Replay.Answers;
+import io.balsa.compare.verdict.Starts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +41,8 @@ import picocli.CommandLine.Option;
             "With --record, it also runs a third build that is 10%% slower,"
                     + " and uses 140 forks (JVMs) of each build. It then simulates ten-minute comparisons with"
                     + " these results, and shows how often their verdict is right.",
+            "With --load, it compares two clusters, and always simulates such comparisons. The results stay in"
+ + " results/comparisons. Then --record only changes the default duration to an hour.",
             "Exit codes: 0 done; 1 identical code got the verdict REGRESSED;"
                     + " 3 the comparison is invalid; 64 usage error."
         },
@@ -53,6 +61,9 @@ final class AaCommand implements Callable<Integer> {
     /** The artificial slowdown, as a fraction, of the additional build that {@code --record} measures. */
     private static final double HANDICAP = 0.10;
 
+    /** The slowdown that the replays of clusters simulate. */
+    private static final double LOAD_SLOWDOWN = 1.15;
+
     @Option(names = "--record", description = "Also run a build that is 10 percent slower. This takes an hour.")
     private boolean record;
 
@@ -66,11 +77,17 @@ final class AaCommand implements Callable<Integer> {
     @Mixin
     private CompareOptions options;
 
+    @Mixin
+    private LoadOptions load;
+
     private AaCommand() {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
+        if (load.isOn()) {
+            return compareClusters(home);
+        }
         final BenchSettings settings = options.settings(home);
         if (curve != null) {
             final Question question = Question.ofPercent(settings.seconds(BenchSetting.COMPARE_MARGIN));
@@ -102,6 +119,38 @@ final class AaCommand implements Callable<Integer> {
             tell(new Replay(forks, REPLAY_SEED));
         }
         return code == Main.EXIT_UNDECIDED ? 0 : code;
+    }
+
+    private int compareClusters(final Path home) throws IOException, InterruptedException {
+        if (record) {
+            options.defaultMinutes(60);
+        }
+        final Profile profile = load.checked(options.profile(home));
+        final Path comparisons = Files.createDirectories(options.comparisons(home));
+        final Suite suite = Suite.find(home, comparisons);
+        final LoadArm one = LoadArm.of(suite.here(Replay.ARM_A), profile, "", suite.jar());
+        final SideBySide.Found found = new LoadComparison(profile, suite.environment(), comparisons, comparisons)
+                .compare(ComparisonRecord.Kind.SELF, "aa-" + one.build().commit7(), one, new LoadArm(suite.here(Replay.ARM_SAME), one.cluster()), false);
+        final int code = ComparisonOutcome.conclude(home, found);
+        replayStarts(found.directory());
+        return code == Main.EXIT_UNDECIDED ? 0 : code;
+    }
+
+    /** Prints the error rates of replays, if the directory holds a comparison of identical clusters. */
+    static void replayStarts(final ComparisonDirectory directory) throws IOException {
+        final ComparisonRecord found = directory.read();
+        final List<ForkRecord> starts = directory.readForks();
+        if (found.kind() != ComparisonRecord.Kind.SELF || !Starts.areIn(starts) || found.verdicts().isEmpty()) {
+            return;
+        }
+        final Replay replay = new Replay(starts, REPLAY_SEED);
+        final Answers identical = Answers.of(replay.compare(10 * REPLAYED, 1, found.question()));
+        final Answers slowed = Answers.of(replay.compare(10 * REPLAYED, LOAD_SLOWDOWN, found.question()));
+        System.out.printf(
+                "ten-minute comparisons were simulated with these %d pairs of starts: %s of them accept identical code,"
+                        + " %s report it as slower, and %s detect a slowdown of %s%n",
+                starts.stream().map(ForkRecord::block).distinct().count(),
+                Format.share(identical.notSlower()), Format.share(identical.slower()), Format.share(slowed.slower()), Format.share(LOAD_SLOWDOWN - 1));
     }
 
     private static void tell(final Replay replay) {

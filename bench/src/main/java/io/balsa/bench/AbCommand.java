@@ -3,7 +3,10 @@ package io.balsa.bench;
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.BenchmarkEdits;
 import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.compare.LoadArm;
+import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
@@ -12,7 +15,9 @@ import io.balsa.compare.fork.Arm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "ab",
         description = {
             "Checks whether branch B is slower than branch A by more than a margin. Builds each branch once, and runs"
-                    + " their benchmarks in turns, in separate JVMs.",
+                    + " their benchmarks in turns, in separate JVMs. With --load, it compares what the clients of two clusters see.",
             "Exit codes: 0 B is faster or within the margin; 1 a benchmark REGRESSED; 2 inconclusive,"
                     + " more forks are needed; 3 the comparison is invalid; 64 usage error."
         },
@@ -58,16 +63,53 @@ final class AbCommand implements Callable<Integer> {
     @Mixin
     private CompareOptions options;
 
+    @Mixin
+    private LoadOptions load;
+
+    @Option(names = "--profile-b", paramLabel = "NAME", description = "With --load: the profile for the nodes of B. The load is always that of --profile.")
+    private @Nullable String profileB;
+
+    @Option(names = "--jdk-a", paramLabel = "DIR", description = "With --load: the JDK for nodes and client of A.")
+    private @Nullable Path jdkA;
+
+    @Option(names = "--jdk-b", paramLabel = "DIR", description = "The same for B.")
+    private @Nullable Path jdkB;
+
     private AbCommand() {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
+        if (load.isOn()) {
+            return compareClusters(home);
+        }
         final BenchSettings settings = options.settings(home);
         if (revisionB.equals(ArmBuilder.HERE)) {
             options.checkBenchmarks(settings);
         }
         return compare(home, settings, options.comparisons(home), revisionA, revisionB, wantsFlames, resumes);
+    }
+
+    private int compareClusters(final Path home) throws IOException, InterruptedException {
+        final Profile profile = load.checked(options.profile(home));
+        final Profile other = profileB == null ? profile : options.load(home, profileB);
+        final String javaA = load.javaOf(jdkA);
+        final String javaB = load.javaOf(jdkB);
+        final Path comparisons = Files.createDirectories(options.comparisons(home));
+        final Suite suite = Suite.find(home, comparisons);
+        final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
+        final Arm armA = labelled(builder.build("A", revisionA), profile, jdkA);
+        final Arm armB = labelled(builder.build("B", revisionB), other, jdkB);
+        final SideBySide.Found found = new LoadComparison(profile, suite.environment(), comparisons, comparisons)
+                .compare(ComparisonRecord.Kind.BRANCHES, "ab-" + armA.commit7() + "-" + armB.commit7(),
+                        LoadArm.of(armA, profile, javaA, suite.jar()), LoadArm.of(armB, other, javaB, suite.jar()), resumes);
+        // The history follows commits, so it must not get the effect of a profile or a JDK.
+        return profileB == null && javaA.equals(javaB) ? ComparisonOutcome.conclude(home, found) : ComparisonOutcome.tell(found.directory());
+    }
+
+    private Arm labelled(final Arm arm, final Profile profile, final @Nullable Path jdk) {
+        final String label = arm.label() + (profileB == null ? "" : " with profile " + profile.name()) + (jdk == null ? "" : " on " + jdk.getFileName());
+        return arm.as(arm.name(), label, List.of());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.history.HistoryRecorder;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.Comparison;
@@ -38,6 +39,7 @@ import picocli.CommandLine.ParameterException;
 final class BaselineRun {
     private final CommandLine command;
     private final Path home;
+    private final Profile profile;
     private final BenchSettings settings;
     private final @Nullable String save;
     private final @Nullable String baseline;
@@ -53,18 +55,19 @@ final class BaselineRun {
     BaselineRun(
             final CommandLine command,
             final Path home,
-            final BenchSettings settings,
+            final Profile profile,
             final @Nullable String save,
             final @Nullable String baseline,
             final boolean resumes) {
         this.command = command;
         this.home = home;
+        this.profile = profile;
         this.save = name("--save", save);
         this.baseline = name("--baseline", baseline);
-        this.settings = this.save == null && this.baseline == null
-                ? settings
-                : settings.with(
-                        BenchSetting.COMPARE_BENCHMARKS, String.join(";", new WantedBenchmarks(command).of(settings)));
+        settings = this.save == null && this.baseline == null
+                ? profile.settings()
+                : profile.settings().with(
+                        BenchSetting.COMPARE_BENCHMARKS, String.join(";", new WantedBenchmarks(command).of(profile.settings())));
         this.resumes = resumes;
     }
 
@@ -111,7 +114,7 @@ final class BaselineRun {
         }
         System.out.println("WARNING: the build of baseline " + then.name() + " no longer exists: commit="
                 + then.environment().commit7() + (then.environment().dirty() ? " with local changes" : "")
-                + "; its saved results are used, so only large changes are detected");
+                + "; its saved results are used, so only large changes are detected, and no clusters are compared");
         return () -> alone(suite, builds, then);
     }
 
@@ -123,7 +126,7 @@ final class BaselineRun {
         return new NoiseStore(results, machine).history().with(new HistoryFile(results).sessions(machine));
     }
 
-    /** Runs the baseline's build and the current build in turns. */
+    /** Runs the baseline's build and the current build in turns: first their benchmarks, then their clusters. */
     private int inTurns(final Suite suite, final BaselineBuilds builds, final Arm earlier)
             throws IOException, InterruptedException {
         final ComparisonPlan plan = ComparisonPlans.of(settings);
@@ -135,7 +138,7 @@ final class BaselineRun {
                         earlier,
                         suite.here("B"),
                         BenchmarkEdits.remarks(earlier, suite.here("B"), suite.jar(), plan.benchmarks()));
-        final int code = ComparisonOutcome.conclude(home, found);
+        final int code = ComparisonOutcome.worse(ComparisonOutcome.conclude(home, found), ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes));
         return ComparisonOutcome.worse(
                 code,
                 save(

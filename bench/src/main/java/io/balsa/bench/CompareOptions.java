@@ -3,10 +3,12 @@ package io.balsa.bench;
 import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,6 +37,10 @@ final class CompareOptions {
                     + " at the end to compare percentiles too. This option may be given more than once.")
     private @Nullable List<String> benchmarks;
 
+    @Option(names = "--loads", paramLabel = "LIST", description = "The loads for clusters, such as closed-16,open-5000: 16 outstanding"
+            + " commands, and 5,000 commands per second. Default: the profile's turns.loads, normally closed-256.")
+    private @Nullable String loads;
+
     @Option(
             names = "--minutes",
             paramLabel = "M",
@@ -57,21 +63,36 @@ final class CompareOptions {
 
     /** Returns the profile's settings, overridden by the options of the command line. */
     BenchSettings settings(final Path home) {
-        BenchSettings settings = ofProfile(home);
+        BenchSettings settings = load(home, profile).settings();
+        if (loads != null) {
+            settings = with(settings, "--loads", BenchSetting.TURNS_LOADS, loads);
+        }
         if (minutes != null) {
             settings = with(settings, "--minutes", BenchSetting.COMPARE_MINUTES, minutes.toString());
         }
         if (margin != null) {
             settings = with(settings, "--margin", BenchSetting.COMPARE_MARGIN, margin.toString());
+            settings = with(settings, "--margin", BenchSetting.TURNS_MARGIN, margin.toString());
         }
         final WantedBenchmarks wanted = new WantedBenchmarks(spec.commandLine());
         final List<String> found = benchmarks == null ? wanted.of(settings) : wanted.find(benchmarks);
         return with(settings, "--benchmark", BenchSetting.COMPARE_BENCHMARKS, String.join(";", found));
     }
 
-    private BenchSettings ofProfile(final Path home) {
+    /** Sets the duration, unless the command line gives one. */
+    void defaultMinutes(final double value) {
+        minutes = Objects.requireNonNullElse(minutes, value);
+    }
+
+    /** Returns the profile with its overridden settings. */
+    Profile profile(final Path home) {
+        return new Profile(profile, settings(home), load(home, profile).nodes());
+    }
+
+    /** Returns any profile, unchanged. */
+    Profile load(final Path home, final String name) {
         try {
-            return new ProfileCatalog(home.resolve("profiles")).load(profile).settings();
+            return new ProfileCatalog(home.resolve("profiles")).load(name);
         } catch (final ProfileException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -1,12 +1,15 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ArmBuilder;
+import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.fork.Arm;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,10 +22,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "gate",
         description = {
-            "Checks this work tree in three steps, in about 15 minutes. 1: the messages, copies and syncs of a request"
+            "Checks this work tree in four steps, in about 25 minutes. 1: the messages, copies and syncs of a request"
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
-                    + " alloc). 3: no benchmark may be slower than on the target branch (bench ab).",
-            "Exit codes (the worst result of the three steps counts): 0"
+                    + " alloc). 3: no benchmark may be slower than on the target branch (bench ab)."
+ + " 4: nor may a cluster under load (bench ab --load); --loads '' skips this step.",
+            "Exit codes (the worst result of the four steps counts): 0"
                     + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 usage error."
         },
         mixinStandardHelpOptions = true,
@@ -39,7 +43,7 @@ final class GateCommand implements Callable<Integer> {
             description = "The target branch of the merge. Default: main.")
     private String base;
 
-    @Option(names = "--resume", description = "In step 3, continue the latest comparison of the same two builds.")
+    @Option(names = "--resume", description = "In steps 3 and 4, continue the latest comparison of the same two builds.")
     private boolean resumes;
 
     @Mixin
@@ -59,19 +63,34 @@ final class GateCommand implements Callable<Integer> {
         final BenchSettings settings = options.settings(home);
         options.checkBenchmarks(settings);
         Suite.keep(home);
-        System.out.println("1 of 3: counters");
+        System.out.println("1 of 4: counters");
         final int counters = counters(home);
-        System.out.println("2 of 3: allocation");
+        System.out.println("2 of 4: allocation");
         final int allocation = Main.commandLine().execute("alloc");
-        System.out.println("3 of 3: " + ArmBuilder.HERE + " against " + base);
+        System.out.println("3 of 4: " + ArmBuilder.HERE + " against " + base);
         final int time = time(home, settings);
+        System.out.println("4 of 4: clusters under load");
+        final boolean hasLoads = LoadComparison.isWanted(settings);
+        final int load = hasLoads ? load(home) : 0;
         System.out.println("gate: counters " + (counters == Main.EXIT_REGRESSION ? "CHANGED" : word(counters))
-                + ", allocation " + word(allocation) + ", time " + word(time));
-        return ComparisonOutcome.worse(counters, ComparisonOutcome.worse(allocation, time));
+                + ", allocation " + word(allocation) + ", time " + word(time) + (hasLoads ? ", load " + word(load) : ""));
+        return IntStream.of(counters, allocation, time, load).reduce(0, ComparisonOutcome::worse);
+    }
+
+    private int load(final Path home) throws InterruptedException {
+        final Path comparisons = options.comparisons(home);
+        try {
+            final Suite suite = Suite.find(home, comparisons);
+            final Arm earlier = new ArmBuilder(suite, System.out::println).build("A", base);
+            return ComparisonOutcome.ofClusters(suite, options.profile(home), earlier, comparisons, resumes);
+        } catch (final IOException e) {
+            System.err.println("clusters not compared: " + Main.reason(e));
+            return Main.EXIT_INVALID;
+        }
     }
 
     /**
-     * Runs the last of the three checks, which compares the speed of two builds. An I/O error is printed and not thrown, so that it does
+     * Runs the third check, which compares the speed of two builds. An I/O error is printed and not thrown, so that it does
      * not hide the results of the first two checks.
      */
     private int time(final Path home, final BenchSettings settings) throws InterruptedException {

@@ -35,6 +35,7 @@ final class ReportCommand implements Callable<Integer> {
         if (ComparisonDirectory.isComparison(run)) {
             final ComparisonDirectory comparison = ComparisonDirectory.open(run);
             judgeIfKilled(comparison);
+            AaCommand.replayStarts(comparison);
             return ComparisonOutcome.tell(comparison);
         }
         if (TuningDirectory.isTuning(run)) {

@@ -85,7 +85,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Also compare this build with a baseline: both builds run in turns, as in bench ab, with the same"
+                    "Also compare this build with a baseline: both builds run in turns, as in bench ab and ab --load, with the same"
                             + " exit codes. Exit code 4 means that the baseline was measured on different hardware. If the"
                             + " baseline's build no longer exists and cannot be built again, its saved results are used."
                             + " A comparison with saved results finds only large changes.")
@@ -95,7 +95,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             description =
-                    "Duration of the comparison with the baseline. Default: the profile's compare.minutes, normally"
+                    "Duration of each comparison with the baseline. Default: the profile's compare.minutes, normally"
                             + " 10.")
     private @Nullable Double minutes;
 
@@ -129,7 +129,7 @@ final class RunCommand implements Callable<Integer> {
         final Path runs = output == null ? home.resolve("results").resolve("runs") : output;
         final Path data = dataDirectory == null ? runs : dataDirectory;
         final BaselineRun baselines =
-                new BaselineRun(spec.commandLine(), home, compared(profile.settings()), save, baseline, resumes);
+                new BaselineRun(spec.commandLine(), home, new Profile(profile.name(), compared(profile.settings()), profile.nodes()), save, baseline, resumes);
         makeWritable("--output", runs);
         makeWritable("--data-dir", data);
         final Callable<Integer> baselineRun = baselines.prepare(data);

@@ -1,16 +1,17 @@
 package io.balsa.bench;
 
-import io.balsa.bench.cluster.BenchCluster;
-import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.SnapshotRounds;
-import io.balsa.bench.run.SnapshotRounds.Round;
+import io.balsa.bench.turns.ClusterArm;
+import io.balsa.bench.turns.ClusterTurns;
+import io.balsa.bench.turns.SnapshotTurns;
+import io.balsa.bench.turns.SnapshotTurns.Round;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.history.Parts;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.Format;
@@ -116,8 +117,8 @@ final class SnapshotCommand implements Callable<Integer> {
         final Environment environment = EnvironmentReader.read(home, data, nodes.jvmArguments());
         final RunDirectory files = RunDirectory.create(results, Instant.now(), profile.name(), environment.commit7());
         files.write(environment);
-        final double plannedSeconds = profile.settings().seconds(BenchSetting.WARMUP_SECONDS)
-                + 2 * rounds * (SnapshotRounds.WARMUP_SECONDS + seconds);
+        final double plannedSeconds = ClusterTurns.warmupSeconds(profile.settings())
+                + 2 * rounds * (SnapshotTurns.WARMUP_SECONDS + seconds);
         System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
@@ -127,8 +128,8 @@ final class SnapshotCommand implements Callable<Integer> {
         System.out.printf(
                 "%d MB of state, %s commands/s: a snapshot multiplies the p99.9 latency by %.2f (median of %d"
                         + " rounds)%n",
-                megabytes, Format.count(ratePerSecond), medianRatio(measured.rounds()), rounds);
-        measured.remarks().forEach(remark -> System.out.println("the machine was busy: " + remark));
+                megabytes, Format.count(ratePerSecond), Parts.median(measured.rounds().stream().mapToDouble(Round::ratio).toArray()), rounds);
+        measured.remarks().forEach(System.out::println);
         return 0;
     }
 
@@ -142,28 +143,19 @@ final class SnapshotCommand implements Callable<Integer> {
             final Progress progress)
             throws IOException, InterruptedException {
         final List<Round> measured = new ArrayList<>();
-        final List<String> remarks;
-        try (BenchCluster cluster = ProcessCluster.create(data, files.nodes(), nodes)) {
-            final Thread hook = new Thread(cluster::close, "bench-snapshot-shutdown");
-            Runtime.getRuntime().addShutdownHook(hook);
-            cluster.start();
-            try (SnapshotRounds loads = new SnapshotRounds(
-                    cluster,
-                    profile.settings().with(BenchSetting.STAGES_EVERY, "0"),
-                    files,
-                    progress,
-                    ratePerSecond,
-                    seconds)) {
-                loads.fill(megabytes);
-                loads.warmUp();
-                for (int number = 1; number <= rounds; number++) {
-                    measured.add(loads.run(number));
-                }
-                remarks = loads.remarks();
+        final SnapshotTurns loads = new SnapshotTurns(files, ratePerSecond, seconds);
+        try (ClusterTurns turns = new ClusterTurns(profile.settings(), data, progress)) {
+            turns.start(List.of(new ClusterArm(profile.name(), ClusterSpec.of(profile).withNodes(nodes), List.of(), files.nodes())));
+            progress.phase("put %,d MB into the store".formatted(megabytes), 0);
+            turns.round(arm -> SnapshotTurns.fill(arm.cluster(), megabytes));
+            turns.warmUp(List.of(loads.load("warmup")));
+            while (measured.size() < rounds) {
+                final int number = measured.size() + 1;
+                progress.phase("round " + number + " of " + rounds, 2 * (SnapshotTurns.WARMUP_SECONDS + seconds));
+                measured.addAll(turns.round(arm -> loads.run(arm, number)).values());
             }
-            Runtime.getRuntime().removeShutdownHook(hook);
+            return new Measured(measured, turns.remarks());
         }
-        return new Measured(measured, remarks);
     }
 
     /** Turns automatic snapshots off. Then only the leader writes snapshots, and only when the run requests them. */
@@ -210,11 +202,5 @@ final class SnapshotCommand implements Callable<Integer> {
 
     private static String ms(final long ns) {
         return Format.digits(ns / NS_PER_MS);
-    }
-
-    private static double medianRatio(final List<Round> rounds) {
-        final double[] ratios =
-                rounds.stream().mapToDouble(Round::ratio).sorted().toArray();
-        return (ratios[(ratios.length - 1) / 2] + ratios[ratios.length / 2]) / 2;
     }
 }

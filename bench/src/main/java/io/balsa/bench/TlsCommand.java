@@ -1,14 +1,16 @@
 package io.balsa.bench;
 
-import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.tls.Conscrypt;
 import io.balsa.bench.tls.Encryption;
 import io.balsa.bench.tls.TlsCost;
-import io.balsa.bench.tls.TlsTurns;
+import io.balsa.bench.turns.ClusterArm;
+import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.platform.Progress;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +39,16 @@ import picocli.CommandLine.Spec;
         name = "tls",
         description = {
             "Measures what TLS costs. Puts load on three clusters, one at a time. They use plain connections, the"
-                    + " JDK's TLS, and Conscrypt's TLS. Prints rate, processor time and allocation. This takes less"
-                    + " than three minutes.",
+                    + " JDK's TLS, and Conscrypt's TLS. Prints rate, processor time and allocation. This takes about"
+ + " five minutes.",
             "Exit codes: 0 measured; 3 a load failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class TlsCommand implements Callable<Integer> {
     private static final int MOST_OUTSTANDING = 1 << 16;
+    /** Unmeasured time at the start of a turn, in which the nodes connect again after their pause. */
+    private static final double LEAD_SECONDS = 0.5;
 
     private final Path home = Path.of(System.getProperty("balsa.home", ""));
 
@@ -116,22 +121,38 @@ final class TlsCommand implements Callable<Integer> {
     private TlsCost measure(final Profile profile, final Set<Encryption> kinds, final RunDirectory files)
             throws IOException, InterruptedException {
         final double plannedSeconds = kinds.size()
-                * (profile.settings().seconds(BenchSetting.WARMUP_SECONDS)
-                        + rounds * (TlsTurns.LEAD_SECONDS + seconds));
+                * (ClusterTurns.warmupSeconds(profile.settings())
+                        + rounds * (LEAD_SECONDS + seconds));
         System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
         final List<Map<Encryption, TlsCost.Turn>> measured = new ArrayList<>();
-        try (TlsTurns turns = new TlsTurns(profile, files, progress, outstanding)) {
-            for (final Encryption encryption : kinds) {
-                turns.add(encryption, output);
-            }
-            for (int number = 1; number <= rounds; number++) {
-                measured.add(turns.round(number, seconds));
-            }
+        final List<ClusterArm> arms = new ArrayList<>();
+        for (final Encryption encryption : kinds) {
+            arms.add(encryption.arm(ClusterSpec.of(profile), files.nodes()));
         }
-        progress.finish();
+        try (ClusterTurns turns = new ClusterTurns(profile.settings(), output, progress)) {
+            turns.start(arms);
+            turns.warmUp(List.of(load("warmup")));
+            while (measured.size() < rounds) {
+                final int number = measured.size() + 1;
+                progress.phase("round " + number + " of " + rounds, arms.size() * (LEAD_SECONDS + seconds));
+                final Map<Encryption, TlsCost.Turn> round = new EnumMap<>(Encryption.class);
+                turns.round(arm -> arm.measure(load(arm.name() + "-" + number), files).sustained())
+                        .forEach((name, turn) -> round.put(Encryption.ofArm(name), new TlsCost.Turn(
+                                turn.sent().commandsPerSecond(),
+                                turn.perCommand(turn.nodes().cpuNs()) / 1e3,
+                                turn.perCommand(turn.nodes().leaderAllocatedBytes()))));
+                measured.add(round);
+            }
+            progress.finish();
+            turns.remarks().forEach(System.out::println);
+        }
         return new TlsCost(measured);
+    }
+
+    private LoadSpec load(final String name) {
+        return new LoadSpec(name, outstanding, null, LEAD_SECONDS, seconds);
     }
 
     private Profile profile() {

@@ -1,8 +1,6 @@
 package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.trial.PeerLoad;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -24,10 +22,7 @@ public record PeersPlan(
         int rounds,
         List<PeerLoad> loads,
         double seconds) {
-    /**
-     * Length of the warm-up before the first measurement. This time is divided among the loads. On two cores, the JVMs of three nodes need
-     * about this long to compile their code.
-     */
+    /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     static final double FIRST_WARMUP_SECONDS = 20;
 
     static final double WARMUP_SECONDS = 1.5;
@@ -57,19 +52,12 @@ public record PeersPlan(
         return writingSeconds
                 + keys / KEYS_PER_SECOND
                 + START_SECONDS
-                + FIRST_WARMUP_SECONDS
+                + 3 * FIRST_WARMUP_SECONDS
                 + loads.size() * (WARMUP_SECONDS + seconds);
     }
 
     /** Returns the approximate duration of the run. */
     public double plannedSeconds() {
         return rounds * systems.size() * trialSeconds();
-    }
-
-    /** Returns the systems in the order in which they run in a round. Rounds count from 1. Each round starts with a different system. */
-    List<String> turns(final int round) {
-        final List<String> turns = new ArrayList<>(systems);
-        Collections.rotate(turns, 1 - round);
-        return turns;
     }
 }

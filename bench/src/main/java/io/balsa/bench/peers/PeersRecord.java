@@ -5,9 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
+import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.compare.report.Format;
 import io.balsa.compare.result.Schema;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +43,20 @@ public record PeersRecord(
                     fields.putNull("stalls");
                 }
                 fields.at("/plan/loads").forEach(PeersRecord::upgradeLoad);
-                fields.at("/trials").forEach(trial -> trial.at("/loads").forEach(PeersRecord::upgradeFigures));
+                fields.at("/trials").forEach(PeersRecord::upgradeTrial);
             });
+
+    private static void upgradeTrial(final JsonNode trial) {
+        trial.at("/loads").forEach(PeersRecord::upgradeFigures);
+        if (trial instanceof ObjectNode fields) {
+            fields.putIfAbsent("warmup", fields.nullNode());
+        }
+    }
 
     private static void upgradeFigures(final JsonNode figures) {
         upgradeLoad(figures.at("/load"));
         if (figures instanceof ObjectNode fields) {
+            fields.putIfAbsent("compilerShare", fields.nullNode());
             fields.putIfAbsent("nodeBytes", fields.numberNode(0));
         }
     }
@@ -51,6 +66,24 @@ public record PeersRecord(
             fields.putIfAbsent("logMegabytes", fields.numberNode(0));
             fields.putIfAbsent("store", fields.nullNode());
         }
+    }
+
+    /** Returns one line for each system that was warmed up: its times to full speed, and the highest share of its compilers. */
+    public List<String> warmups() {
+        final Map<String, StringJoiner> times = new TreeMap<>();
+        final Map<String, Double> shares = new HashMap<>();
+        for (final PeerTrial trial : trials) {
+            final WarmupRecord warmup = trial.warmup();
+            if (warmup != null) {
+                times.computeIfAbsent(trial.title(), first -> new StringJoiner(", "))
+                        .add(warmup.fullSpeedSeconds() == null ? "not settled after %.0f s".formatted(warmup.seconds()) : "%.0f s".formatted(warmup.fullSpeedSeconds()));
+            }
+            trial.loads().stream().flatMap(load -> Stream.ofNullable(load.compilerShare())).forEach(share -> shares.merge(trial.title(), share, Math::max));
+        }
+        final List<String> lines = new ArrayList<>();
+        times.forEach((title, rounds) -> lines.add(title + ": time to full speed: " + rounds
+                + (shares.containsKey(title) ? "; compiler: up to " + Format.share(shares.get(title)) + " of a load" : "")));
+        return lines;
     }
 
     /** A system without results, and the reason. */

@@ -5,6 +5,7 @@ import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.peers.trial.TrialPlan;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
+import io.balsa.compare.fork.FairOrder;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,12 +15,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs every system once in each round. A system that cannot be built is reported and left out. If a system fails in one
  * round, it still runs in the next round.
+ *
+ * <p>Each turn has a new cluster. Other systems cannot rest between turns: they poll while idle, and time out when they are paused.
  *
  * <p>Threading: one thread. Ctrl-C ends the trial, kills its nodes and deletes their data.
  */
@@ -67,8 +71,9 @@ public final class PeersRun {
         progress.phase("busy cores", STALL_NS / 1e9);
         stalls = StallProbe.run(folders.disk(), STALL_NS);
         probe("before", folders.disk());
+        final FairOrder<String> order = new FairOrder<>(new Random());
         for (int round = 1; round <= plan.rounds(); round++) {
-            for (final String system : plan.turns(round)) {
+            for (final String system : order.next(plan.systems())) {
                 final String classPath = classPaths.get(system);
                 if (classPath != null) {
                     takeTurn(process, system, round, classPath, folders);

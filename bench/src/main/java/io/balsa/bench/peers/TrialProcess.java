@@ -63,7 +63,7 @@ final class TrialProcess implements AutoCloseable {
         }
         if (!Files.exists(recordFile)) {
             final String failure = "the trial's process failed: code=" + running.exitValue() + ", log=" + log;
-            return new PeerTrial(plan.system(), plan.system(), plan.round(), failure, List.of());
+            return new PeerTrial(plan.system(), plan.system(), plan.round(), failure, List.of(), null);
         }
         return Json.read(recordFile, PeerTrial.SCHEMA);
     }

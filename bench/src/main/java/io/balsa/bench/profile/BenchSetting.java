@@ -153,6 +153,10 @@ public enum BenchSetting {
     COMPARE_MINUTES("compare.minutes", Kind.MINUTES, "10"),
     /** Largest slowdown that a comparison still accepts, in percent. */
     COMPARE_MARGIN("compare.margin", Kind.PERCENTILE, "5"),
+    /** The loads under which clusters are compared. If this is empty, the gate and baselines compare only benchmarks. */
+    TURNS_LOADS("turns.loads", Kind.LOADS, "closed-256"),
+    /** Largest slowdown that a comparison of clusters still accepts, in percent. */
+    TURNS_MARGIN("turns.margin", Kind.PERCENTILE, "10"),
     /** Forks per benchmark, both for saving a baseline and for comparing with its saved results. */
     BASELINE_FORKS("baseline.forks", Kind.COUNT, "15");
 
@@ -171,6 +175,7 @@ public enum BenchSetting {
         PATTERN("a regular expression"),
         LISTS("a list such as 'size=3,5; batch=16', or an empty value"),
         BENCHMARKS("a list such as 'Class.method; Class.method{key=value, key=value}@sample'"),
+        LOADS("a list such as 'closed-256,open-5000', or an empty value"),
         MINUTES("a positive number of minutes");
 
         private final String words;
@@ -245,6 +250,7 @@ public enum BenchSetting {
                 case PATTERN -> Pattern.compile(value) != null;
                 case LISTS -> value.isEmpty() || LISTS_OF_VALUES.matcher(value).matches();
                 case BENCHMARKS -> BENCHMARK_LIST.matcher(value).matches();
+                case LOADS -> value.isEmpty() || (value + ",").matches("((closed|open)-[1-9]\\d{0,7}\\s*,\\s*)+");
                 case MINUTES -> Double.parseDouble(value) > 0 && Double.parseDouble(value) <= 1_440;
             };
         } catch (final NumberFormatException | PatternSyntaxException e) {

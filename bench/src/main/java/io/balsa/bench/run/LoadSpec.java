@@ -39,7 +39,7 @@ public record LoadSpec(
     }
 
     /** Returns an open-loop load with the arrival pattern from the settings. */
-    static LoadSpec open(final String name, final BenchSettings settings, final int rate, final double seconds) {
+    public static LoadSpec open(final String name, final BenchSettings settings, final int rate, final double seconds) {
         final Arrivals arrivals = settings.text(BenchSetting.OPEN_ARRIVALS).equals("poisson")
                 ? Arrivals.poisson(rate, settings.integer(BenchSetting.OPEN_SEED))
                 : Arrivals.constant(rate);

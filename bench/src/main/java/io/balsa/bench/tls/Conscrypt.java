@@ -41,13 +41,6 @@ public final class Conscrypt {
                 + Files.write(folder.resolve("conscrypt.security"), lines).toAbsolutePath();
     }
 
-    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns an action that uninstalls Conscrypt. */
-    static Runnable install() {
-        final Provider provider = provider();
-        Security.insertProviderAt(provider, 1);
-        return () -> Security.removeProvider(provider.getName());
-    }
-
     private static Provider provider() {
         try {
             return Class.forName(PROVIDER)

@@ -1,5 +1,7 @@
 package io.balsa.bench.tls;
 
+import static io.balsa.compare.history.Parts.median;
+
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import java.util.Arrays;
@@ -66,10 +68,5 @@ public record TlsCost(List<Map<Encryption, Turn>> rounds) {
                 .map(round -> Objects.requireNonNull(round.get(encryption)))
                 .mapToDouble(figure)
                 .toArray();
-    }
-
-    private static double median(final double[] values) {
-        final double[] sorted = Arrays.stream(values).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.bench.tune;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs trials. A trial measures one candidate, which is a profile with some changed settings. */
@@ -15,9 +16,17 @@ interface Arena {
      */
     TrialRecord measure(Phase phase, int round, Candidate candidate) throws IOException, InterruptedException;
 
-    /**
-     * Returns remarks about other activity on the machine that disturbed the trials. The list is empty if the machine was otherwise idle.
-     */
+    /** Runs one trial of each candidate, for comparing them with each other. The results have the order of the candidates. */
+    default List<TrialRecord> compare(final Phase phase, final int round, final List<Candidate> candidates)
+            throws IOException, InterruptedException {
+        final List<TrialRecord> trials = new ArrayList<>();
+        for (final Candidate candidate : candidates) {
+            trials.add(measure(phase, round, candidate));
+        }
+        return trials;
+    }
+
+    /** Returns what has distorted the trials, such as a busy machine; one line each. */
     default List<String> remarks() {
         return List.of();
     }

@@ -1,81 +1,62 @@
 package io.balsa.bench.tune;
 
-import io.balsa.bench.cluster.BenchCluster;
-import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.load.LoadResult;
-import io.balsa.bench.profile.BenchSetting;
-import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadPhases;
-import io.balsa.bench.run.LoadSeries;
 import io.balsa.bench.run.LoadSpec;
-import io.balsa.bench.run.MeasuredLoad;
-import io.balsa.client.ClientException;
-import io.balsa.compare.platform.Progress;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.NodeProfile;
+import io.balsa.bench.turns.ClusterArm;
+import io.balsa.bench.turns.ClusterTurns;
+import io.balsa.bench.turns.Turn;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * Runs trials on this machine. Each trial has a new cluster of three processes, which is deleted afterwards.
+ * Runs trials on real clusters. Each trial has a new cluster. The clusters of a round warm up together, and take turns under each load.
  *
- * <p>Threading: one thread; a shutdown hook stops the current trial and prevents new ones, so that Ctrl-C leaves no nodes and no data
- * behind.
+ * <p>Threading: one thread.
  */
 final class ClusterArena implements Arena, AutoCloseable {
     /** Estimated time, in seconds, to start three node processes, wait until they elect a leader, and kill the processes. */
     static final double OVERHEAD_SECONDS = 4;
 
-    /** Minimum share of an open loop's commands that must have an answer when the loop ends. */
+    /** Limits the memory of a round. A larger round runs in groups of this many clusters. */
+    private static final int MOST_CLUSTERS = 3;
+    /**
+     * Minimum share of its rate that an open loop must reach. A normal run requires 99%. But in a trial of a few seconds, a single stall
+     * at the end delays more than 1% of the commands. Accepting such a trial is safe, because its latencies include the delay.
+     */
     private static final double REQUIRED_SHARE = 0.9;
 
     private static final double TAIL = 99.9;
     private static final double NS_PER_US = 1e3;
 
     private final SearchSpace space;
-    private final BenchSettings settings;
+    private final ClusterSpec cluster;
     private final TrialLoad load;
     private final RunDirectory files;
-    private final Path dataPlace;
-    private final Progress progress;
-    private final Thread hook = new Thread(this::end, "bench-tune-shutdown");
-    private final Object lock = new Object();
-    private final LoadSeries series = new LoadSeries();
-    private @Nullable BenchCluster current;
-    private boolean ending;
+    private final ClusterTurns turns;
+    private final Map<String, String> failures = new HashMap<>();
     private int ratePerSecond;
     private int order;
 
     /**
-     * Creates an arena, which runs trials.
+     * Creates an arena, which closes {@code turns}.
      *
-     * @param settings size and keys of the commands
+     * @param cluster the cluster of the unchanged profile
      * @param files directory for raw latencies and the output of the nodes
-     * @param dataPlace directory for the nodes' data during the trials; its disk is the one measured
-     * @param progress progress display for the whole search; single loads are not shown there
      */
-    ClusterArena(
-            final SearchSpace space,
-            final BenchSettings settings,
-            final TrialLoad load,
-            final RunDirectory files,
-            final Path dataPlace,
-            final Progress progress) {
+    ClusterArena(final SearchSpace space, final ClusterSpec cluster, final TrialLoad load, final RunDirectory files, final ClusterTurns turns) {
         this.space = space;
-        // The nodes of trials record no stage times, so do not wait for any.
-        this.settings = settings.with(BenchSetting.STAGES_EVERY, "0");
+        this.cluster = cluster;
         this.load = load;
         this.files = files;
-        this.dataPlace = dataPlace;
-        this.progress = progress;
-        Runtime.getRuntime().addShutdownHook(hook);
+        this.turns = turns;
+        turns.onFailure((name, cause) -> failures.put(name, String.valueOf(cause.getMessage()).lines().findFirst().orElse("")));
     }
 
     /**
@@ -85,10 +66,14 @@ final class ClusterArena implements Arena, AutoCloseable {
      * @throws IllegalStateException if the throughput cannot be measured
      */
     double capacity(final Candidate base) throws IOException, InterruptedException {
-        return onCluster(base, "capacity", phases -> {
-            final MeasuredLoad closed = measured(phases, load.closed("capacity"));
-            return closed.result().answeredPerSecond();
-        });
+        final LoadSpec closed = load.closed("capacity");
+        turns.start(List.of(arm(closed.name(), base)));
+        turns.warmUp(List.of(closed));
+        final Turn turn = turns.round(arm -> arm.measure(closed, files).sustained()).get(closed.name());
+        if (turn == null) {
+            throw new IllegalStateException(failures.get(closed.name()));
+        }
+        return turn.sent().commandsPerSecond();
     }
 
     /** Sets the rate of all open loops. */
@@ -97,135 +82,60 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     @Override
-    public TrialRecord measure(final Phase phase, final int round, final Candidate candidate)
+    public TrialRecord measure(final Phase phase, final int round, final Candidate candidate) throws IOException, InterruptedException {
+        return inTurns(phase, round, List.of(candidate)).get(0);
+    }
+
+    @Override
+    public List<TrialRecord> compare(final Phase phase, final int round, final List<Candidate> candidates)
+            throws IOException, InterruptedException {
+        final List<TrialRecord> trials = new ArrayList<>();
+        for (int from = 0; from < candidates.size(); from += MOST_CLUSTERS) {
+            trials.addAll(inTurns(phase, round, candidates.subList(from, Math.min(candidates.size(), from + MOST_CLUSTERS))));
+        }
+        return trials;
+    }
+
+    private List<TrialRecord> inTurns(final Phase phase, final int round, final List<Candidate> candidates)
             throws IOException, InterruptedException {
         final Instant startedAt = Instant.now();
-        final String name = "%04d".formatted(++order);
-        Figures figures = null;
-        String failure = null;
-        try {
-            figures = onCluster(candidate, name, phases -> figures(phases, name));
-        } catch (final IllegalStateException | ClusterException | ClientException e) {
-            if (isEnding()) {
-                throw e;
-            }
-            failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        final List<ClusterArm> arms = new ArrayList<>();
+        candidates.forEach(candidate -> arms.add(arm("%04d".formatted(order + arms.size() + 1), candidate)));
+        turns.start(arms);
+        turns.warmUp(List.of(load.closed("warmup")));
+        final Map<String, Turn> closed = turns.round(arm -> arm.measure(load.closed(arm.name() + "-closed"), files).sustained());
+        final Map<String, Figures> figures = turns.round(arm -> figures(
+                Objects.requireNonNull(closed.get(arm.name())), arm.measure(load.open(arm.name() + "-open", ratePerSecond), files)));
+        final double seconds = startedAt.until(Instant.now(), ChronoUnit.MILLIS) / 1e3 / arms.size();
+        final List<TrialRecord> trials = new ArrayList<>();
+        for (final Candidate candidate : candidates) {
+            final String name = arms.get(trials.size()).name();
+            trials.add(new TrialRecord(++order, phase, round, candidate.name(), candidate.labels(),
+                    startedAt.truncatedTo(ChronoUnit.SECONDS).toString(), seconds, figures.get(name), failures.remove(name)));
         }
-        return new TrialRecord(
-                order,
-                phase,
-                round,
-                candidate.name(),
-                candidate.labels(),
-                startedAt.truncatedTo(ChronoUnit.SECONDS).toString(),
-                startedAt.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
-                figures,
-                failure);
+        return trials;
+    }
+
+    private ClusterArm arm(final String name, final Candidate candidate) {
+        return new ClusterArm(name, cluster.withNodes(space.profile(candidate)), List.of(), files.nodes().resolve(name));
+    }
+
+    private Figures figures(final Turn closed, final Turn open) {
+        final Histogram response = (open.sent().commandsPerSecond() < REQUIRED_SHARE * ratePerSecond ? open.sustained() : open).latencies();
+        return new Figures(
+                closed.sent().commandsPerSecond(),
+                response.getValueAtPercentile(50),
+                response.getValueAtPercentile(TAIL),
+                open.perCommand(open.nodes().cpuNs()) / NS_PER_US);
     }
 
     @Override
     public List<String> remarks() {
-        return series.remarks();
-    }
-
-    private Figures figures(final LoadPhases phases, final String name) throws IOException, InterruptedException {
-        final MeasuredLoad closed = measured(phases, load.closed(name + "-closed"));
-        final MeasuredLoad open = measured(phases, load.open(name + "-open", ratePerSecond));
-        final Histogram response = open.result().response().total();
-        return new Figures(
-                closed.result().answeredPerSecond(),
-                response.getValueAtPercentile(50),
-                response.getValueAtPercentile(TAIL),
-                open.used().cpuNs() / NS_PER_US / Math.max(1, open.completedMeanwhile()));
-    }
-
-    private MeasuredLoad measured(final LoadPhases phases, final LoadSpec spec)
-            throws IOException, InterruptedException {
-        final MeasuredLoad measured = series.run(phases, spec);
-        check(spec, measured.result());
-        return measured;
-    }
-
-    /**
-     * Checks the result of a load. An open loop passes even if it slightly missed its rate. A normal benchmark run requires that 99% of the
-     * commands are answered before the end of the loop. But in a trial of a few seconds, a single stall at the end delays more than 1% of
-     * the commands. Accepting such a trial is safe: all commands are still answered, and their latencies include the delay, because they
-     * count from the intended time of sending.
-     */
-    private static void check(final LoadSpec spec, final LoadResult result) {
-        final String failure = result.failure(0);
-        if (failure != null) {
-            throw new IllegalStateException(spec.name() + ": " + failure);
-        }
-        if (spec.ratePerSecond() > 0 && result.answered() < REQUIRED_SHARE * result.intended()) {
-            throw new IllegalStateException("%s: rate missed: intended=%,d/s, achieved=%,.0f/s"
-                    .formatted(spec.name(), spec.ratePerSecond(), result.answeredPerSecond()));
-        }
-    }
-
-    /** Work that runs on a cluster after its warm-up. */
-    private interface Trial<T> {
-        T run(LoadPhases phases) throws IOException, InterruptedException;
-    }
-
-    private <T> T onCluster(final Candidate candidate, final String name, final Trial<T> trial)
-            throws IOException, InterruptedException {
-        final Path logs = files.nodes().resolve(name);
-        Files.createDirectories(logs);
-        try (BenchCluster cluster = start(space.profile(candidate), logs);
-                LoadPhases phases = new LoadPhases(cluster, settings, files, progress)) {
-            check(load.warmup(), phases.warmUp(load.warmup()));
-            return trial.run(phases);
-        } finally {
-            synchronized (lock) {
-                current = null;
-            }
-        }
-    }
-
-    /**
-     * Starts the cluster of a trial. This method holds the lock until all processes run. Otherwise, the shutdown hook could close a cluster
-     * while it starts, and miss some processes.
-     */
-    private BenchCluster start(final NodeProfile profile, final Path logs) throws IOException {
-        synchronized (lock) {
-            if (ending) {
-                throw new IllegalStateException("the search is being stopped");
-            }
-            final BenchCluster cluster = ProcessCluster.create(dataPlace, logs, profile);
-            try {
-                cluster.start();
-            } catch (final RuntimeException e) {
-                cluster.close();
-                throw e;
-            }
-            current = cluster;
-            return cluster;
-        }
-    }
-
-    private void end() {
-        synchronized (lock) {
-            ending = true;
-            if (current != null) {
-                current.close();
-            }
-        }
-    }
-
-    private boolean isEnding() {
-        synchronized (lock) {
-            return ending;
-        }
+        return turns.remarks();
     }
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (final IllegalStateException e) {
-            // The JVM is shutting down, and the hook is already running.
-            return;
-        }
+        turns.close();
     }
 }

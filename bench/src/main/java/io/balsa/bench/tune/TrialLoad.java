@@ -41,10 +41,6 @@ record TrialLoad(int outstanding, double warmupSeconds, double closedSeconds, do
         return warmupSeconds + closedSeconds + openSeconds;
     }
 
-    LoadSpec warmup() {
-        return new LoadSpec("warmup", outstanding, null, warmupSeconds / 2, warmupSeconds / 2);
-    }
-
     LoadSpec closed(final String name) {
         return new LoadSpec(name, outstanding, null, UNMEASURED * closedSeconds, (1 - UNMEASURED) * closedSeconds);
     }

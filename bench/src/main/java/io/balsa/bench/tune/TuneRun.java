@@ -1,8 +1,11 @@
 package io.balsa.bench.tune;
 
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
@@ -91,7 +94,8 @@ public final class TuneRun {
                         .max()
                         .orElse(64));
         final Progress silent = new Progress(out, terminal, System::nanoTime, 0).silent();
-        try (ClusterArena arena = new ClusterArena(space, from.settings(), load, files, dataPlace, silent)) {
+        final ClusterTurns turns = new ClusterTurns(withWarmup(from.settings(), load), dataPlace, silent);
+        try (ClusterArena arena = new ClusterArena(space, ClusterSpec.of(from), load, files, turns)) {
             out.printf(
                     "measuring the throughput of %s: about %.0f s%n",
                     from.name(), load.seconds() + ClusterArena.OVERHEAD_SECONDS);
@@ -107,6 +111,15 @@ public final class TuneRun {
         }
     }
 
+    /** Unless the profile sets a limit, a warm-up may take all the time that the fewest trials of a search leave. */
+    private BenchSettings withWarmup(final BenchSettings settings, final TrialLoad load) {
+        final double spare = SECONDS_PER_MINUTE * request.minutes() / TunePlan.of(0, 1).trials() - load.seconds() - ClusterArena.OVERHEAD_SECONDS;
+        final double set = settings.number(BenchSetting.WARMUP_LIMIT_SECONDS);
+        final double limit = set > 0 ? set : load.warmupSeconds() + Math.max(0, spare);
+        return settings.with(BenchSetting.WARMUP_SECONDS, Double.toString(load.warmupSeconds()))
+                .with(BenchSetting.WARMUP_LIMIT_SECONDS, Double.toString(limit));
+    }
+
     /** Runs the search, using {@code arena} for its trials. Writes all files except {@code env.json}. */
     TuningRecord search(
             final SearchSpace space, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
@@ -117,7 +130,7 @@ public final class TuneRun {
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
         progress.finish();
         final List<String> reasons = new ArrayList<>(result.reasons());
-        arena.remarks().forEach(remark -> reasons.add("the machine was busy: " + remark));
+        reasons.addAll(arena.remarks());
         return keep(space, load, rate, result, reasons);
     }
 

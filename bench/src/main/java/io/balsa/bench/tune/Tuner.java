@@ -119,10 +119,9 @@ final class Tuner {
             order.add(base);
             Collections.shuffle(order, random);
             final Map<String, @Nullable Double> costs = new HashMap<>();
-            for (final Candidate candidate : order) {
-                final Figures figures =
-                        arena.measure(Phase.RACE, round, candidate).figures();
-                costs.put(candidate.name(), figures == null ? null : objective.cost(figures));
+            for (final TrialRecord trial : arena.compare(Phase.RACE, round, order)) {
+                final Figures figures = trial.figures();
+                costs.put(trial.candidate(), figures == null ? null : objective.cost(figures));
             }
             spent += order.size();
             race.add(costs);
@@ -137,11 +136,7 @@ final class Tuner {
             final List<Candidate> order = new ArrayList<>(List.of(base, again, winner));
             Collections.shuffle(order, random);
             final Map<String, @Nullable Figures> figures = new HashMap<>();
-            for (final Candidate candidate : order) {
-                figures.put(
-                        candidate.name(),
-                        arena.measure(Phase.CONFIRM, block, candidate).figures());
-            }
+            arena.compare(Phase.CONFIRM, block, order).forEach(trial -> figures.put(trial.candidate(), trial.figures()));
             measured.add(new Confirmation.Block(
                     figures.get(base.name()), figures.get(again.name()), figures.get(winner.name())));
         }

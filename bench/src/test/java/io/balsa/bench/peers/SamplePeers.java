@@ -6,6 +6,7 @@ import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.StallProbe;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.fork.LatencyHistogram;
@@ -49,7 +50,7 @@ public final class SamplePeers {
             trials.add(trial(directory, "balsa", "Balsa", round, 1));
             trials.add(trial(directory, SLOWER, "Slower <1>", round, 3));
             trials.add(trial(directory, FASTER, "Faster 2", round, 0.5));
-            trials.add(new PeerTrial("broken", "Broken 3", round, "it does not start", List.of()));
+            trials.add(new PeerTrial("broken", "Broken 3", round, "it does not start", List.of(), null));
         }
         directory.write(new PeersRecord(
                 PeersRecord.SCHEMA_VERSION,
@@ -78,7 +79,7 @@ public final class SamplePeers {
             loads.add(
                     figures(directory, load, misses ? "rate missed" : null, cost * (1 + round / 10.0), system + round));
         }
-        return new PeerTrial(system, title, round, null, loads);
+        return new PeerTrial(system, title, round, null, loads, new WarmupRecord(50, 41.0, 30.0, null));
     }
 
     private static LoadFigures figures(
@@ -97,6 +98,6 @@ public final class SamplePeers {
         final String hlog = "hlog/" + name + "-" + load.key() + ".hlog";
         HistogramLog.write(directory.path().resolve(hlog), List.of(latencies));
         return new LoadFigures(
-                load, failure, 50_000 / cost, LatencySummary.of(latencies), 20 * cost, 5, 0.1, 0.01, 0, hlog);
+                load, failure, 50_000 / cost, LatencySummary.of(latencies), 20 * cost, 5, 0.1, 0.01, 0, hlog, 0.02);
     }
 }

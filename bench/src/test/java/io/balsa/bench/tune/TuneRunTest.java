@@ -79,7 +79,7 @@ class TuneRunTest {
 
     @Test
     void shouldSaySoWhenTheMachineWasBusy() throws IOException, ProfileException, InterruptedException {
-        final Arena arena = new SyntheticArena(1).busy("other programs ran");
+        final Arena arena = new SyntheticArena(1).busy("the machine was busy: other programs ran");
 
         final TuningRecord tuning =
                 SampleTuning.write(tunings, profiles, "Xeon", arena).read();

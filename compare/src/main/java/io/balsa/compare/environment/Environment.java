@@ -129,6 +129,12 @@ public record Environment(
                 otherDirty);
     }
 
+    /** Returns a copy of this environment with another JVM and other flags for the nodes. */
+    public Environment withNodes(final Jvm otherJvm, final List<String> jvmArguments) {
+        return new Environment(schemaVersion, cpuModel, cpuGeneration, cores, memoryBytes, operatingSystem, kernel, governor, clockSource,
+                hugePages, loadAverage, dataDisk, otherJvm, benchJvmArguments, jvmArguments, commit, dirty);
+    }
+
     /** Returns the first seven digits of the commit. */
     public String commit7() {
         return commit.length() > 7 ? commit.substring(0, 7) : commit;

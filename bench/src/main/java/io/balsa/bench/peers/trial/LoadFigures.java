@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherShare share of the machine's processor time that other programs used
  * @param nodeBytes mean resident memory of the nodes before they were killed; 0 if no nodes were killed, or if the value is unknown
  * @param hlog file of the raw latencies, relative to the run's folder
+ * @param compilerShare the JIT compilers' share of the processor time of nodes and client; null if it is unknown
  */
 public record LoadFigures(
         PeerLoad load,
@@ -31,7 +32,7 @@ public record LoadFigures(
         double refusedShare,
         double otherShare,
         long nodeBytes,
-        String hlog) {
+        String hlog, @Nullable Double compilerShare) {
     /**
      * Returns the results of a load that killed nodes.
      *
@@ -40,6 +41,6 @@ public record LoadFigures(
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();
         LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "");
+        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null);
     }
 }

@@ -9,6 +9,7 @@ import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.OpenLoop;
 import io.balsa.bench.load.Pacer;
 import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
@@ -49,14 +50,14 @@ final class LoadMeter {
     }
 
     /** The number of answered commands and the processor times, at one moment. */
-    private record Reading(long completed, long nodesNs, long clientNs, Optional<ProcessorTime> machine) {}
+    private record Reading(long completed, long nodesNs, long clientNs, ProcessUse all, Optional<ProcessorTime> machine) {}
 
-    /** Runs a load without measuring it. */
-    static void warmUp(final PeerLoad load, final List<PeerClient> clients, final double seconds) {
+    /** Runs a load without recording it, and returns its rate. */
+    static double send(final PeerLoad load, final List<ReusedPort> ports, final double seconds) {
         final LoadWindow window = LoadWindow.of(System.nanoTime(), 0, Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
         final List<Pacer> pacers = new ArrayList<>();
         try {
-            generator(load, clients, window, pacers).run();
+            return generator(load, ports, window, pacers).run().answeredPerSecond();
         } finally {
             pacers.forEach(Pacer::close);
         }
@@ -85,7 +86,7 @@ final class LoadMeter {
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
         try {
-            final LoadGenerator generator = generator(load, clients, window, pacers);
+            final LoadGenerator generator = generator(load, ports(clients), window, pacers);
             final Future<LoadResult> result = thread.submit((Callable<LoadResult>) generator::run);
             await(result, window.measureFromNs());
             final Reading before = read(generator);
@@ -105,10 +106,10 @@ final class LoadMeter {
      * some threads stay unused.
      */
     private static LoadGenerator generator(
-            final PeerLoad load, final List<PeerClient> clients, final LoadWindow window, final List<Pacer> pacers) {
+            final PeerLoad load, final List<ReusedPort> ports, final LoadWindow window, final List<Pacer> pacers) {
         final List<LoadGenerator> parts = new ArrayList<>();
         final int whole = load.hasRate() ? load.ratePerSecond() : load.outstanding();
-        final List<CommandPort> ports = ports(clients);
+        ports.forEach(ReusedPort::begin);
         for (int i = 0; i < Math.min(whole, ports.size()); i++) {
             final CommandPort port = ports.get(i);
             final int share = whole / ports.size() + (i < whole % ports.size() ? 1 : 0);
@@ -130,13 +131,13 @@ final class LoadMeter {
      * Returns one {@code CommandPort} for each thread of the load. The number of threads is limited to the number of processors, because
      * each thread may poll all the time.
      */
-    private static List<CommandPort> ports(final List<PeerClient> clients) {
+    static List<ReusedPort> ports(final List<PeerClient> clients) {
         final int threads = Math.min(clients.size(), Runtime.getRuntime().availableProcessors());
-        final List<CommandPort> ports = new ArrayList<>();
+        final List<ReusedPort> ports = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
             final List<PeerClient> group =
                     clients.subList(i * clients.size() / threads, (i + 1) * clients.size() / threads);
-            ports.add(group.size() == 1 ? group.get(0) : new ClientGroup(group));
+            ports.add(new ReusedPort(group.size() == 1 ? group.get(0) : new ClientGroup(group)));
         }
         return ports;
     }
@@ -165,7 +166,7 @@ final class LoadMeter {
         return new Reading(
                 generator.completed(),
                 nodes.processorNs(),
-                NodeProcesses.processorNs(ProcessHandle.current()),
+                NodeProcesses.processorNs(ProcessHandle.current()), nodes.useWithClient(),
                 ProcessorTime.read());
     }
 
@@ -193,6 +194,6 @@ final class LoadMeter {
                 refused.orElse(0.0),
                 others.orElse(0.0),
                 0,
-                hlog);
+                hlog, after.all.since(before.all).compilerShare());
     }
 }

@@ -2,6 +2,8 @@ package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.probe.ProcessMeter;
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.compare.platform.ForeignText;
 import java.io.File;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The nodes of one cluster. Threading: one thread, except {@link #close}, which a shutdown hook may call at any time.
@@ -19,6 +22,7 @@ final class NodeProcesses implements AutoCloseable {
 
     private final List<Process> processes = new ArrayList<>();
     private final List<Path> logs = new ArrayList<>();
+    private final ProcessMeter meter = new ProcessMeter();
     private boolean closed;
 
     /**
@@ -51,6 +55,11 @@ final class NodeProcesses implements AutoCloseable {
         return processes.stream()
                 .mapToLong(process -> processorNs(process.toHandle()))
                 .sum();
+    }
+
+    /** Returns what the nodes and this process have used. */
+    ProcessUse useWithClient() {
+        return meter.read(Stream.concat(processes.stream().map(Process::pid), Stream.of(ProcessHandle.current().pid())).toList());
     }
 
     /** Returns the processor time of a process, in nanoseconds. */

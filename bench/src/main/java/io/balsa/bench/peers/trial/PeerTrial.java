@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.compare.result.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param round number of the round; the first round is 1
  * @param failure why some loads are missing, or null
  * @param loads the loads that ran, in order
+ * @param warmup the warm-up before the loads; null if there was none, and in older runs
  */
 public record PeerTrial(
-        String system, String title, int round, @Nullable String failure, List<LoadFigures> loads) {
+        String system, String title, int round, @Nullable String failure, List<LoadFigures> loads, @Nullable WarmupRecord warmup) {
     /** The JSON format of this record. */
     public static final Schema<PeerTrial> SCHEMA = new Schema<>(PeerTrial.class, "record of a trial", 1);
 }

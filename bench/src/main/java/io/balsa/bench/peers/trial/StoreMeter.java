@@ -31,13 +31,13 @@ final class StoreMeter {
      * @throws IOException if a node cannot be started, or a file cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
-    void run(final PeerSetup setup, final Consumer<LoadFigures> results) throws IOException, InterruptedException {
+    void run(final PeerSetup setup, final PeerWarmup warmup, final Consumer<LoadFigures> results) throws IOException, InterruptedException {
         final List<PeerLoad> steady =
                 plan.loads().stream().filter(load -> !load.kills()).toList();
         steady.stream().findFirst().ifPresent(first -> fill(setup, first));
         for (final PeerLoad load : steady) {
             try (PeerClient client = system.connect(setup, store(load), load.commandBytes())) {
-                LoadMeter.warmUp(load, List.of(client), plan.firstWarmupSeconds() / steady.size());
+                warmup.run(List.of(load), List.of(client), steady.size());
             }
         }
         final LoadMeter meter = new LoadMeter(nodes, output);

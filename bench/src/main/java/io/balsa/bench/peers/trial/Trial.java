@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Main class of the process of one trial. It prints one line for each load. */
@@ -22,10 +25,13 @@ public final class Trial {
     private final TrialPlan plan;
     private final PrintStream out;
     private final List<LoadFigures> loads = new ArrayList<>();
+    private final NodeProcesses nodes = new NodeProcesses();
+    private final PeerWarmup warmup;
 
     private Trial(final TrialPlan plan, final PrintStream out) {
         this.plan = plan;
         this.out = out;
+        warmup = new PeerWarmup(nodes, plan.firstWarmupSeconds());
     }
 
     /**
@@ -57,10 +63,10 @@ public final class Trial {
         try {
             title = system.title();
         } catch (final IllegalStateException e) {
-            return new PeerTrial(plan.system(), plan.system(), plan.round(), e.getMessage(), List.of());
+            return new PeerTrial(plan.system(), plan.system(), plan.round(), e.getMessage(), List.of(), null);
         }
         final Trial trial = new Trial(plan, out);
-        return new PeerTrial(plan.system(), title, plan.round(), trial.measure(system), trial.loads);
+        return new PeerTrial(plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.warmup.result());
     }
 
     private static PeerSystem find(final String name) {
@@ -74,11 +80,10 @@ public final class Trial {
 
     /** Measures a system. Returns the error, or null if there was none. */
     private @Nullable String measure(final PeerSystem system) throws InterruptedException {
-        final NodeProcesses nodes = new NodeProcesses();
         final Thread hook = new Thread(nodes::close, "end-nodes");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            measure(system, nodes);
+            runLoads(system);
             return null;
         } catch (final IOException | RuntimeException e) {
             return nodes.explain(e);
@@ -88,7 +93,7 @@ public final class Trial {
         }
     }
 
-    private void measure(final PeerSystem system, final NodeProcesses nodes) throws IOException, InterruptedException {
+    private void runLoads(final PeerSystem system) throws IOException, InterruptedException {
         final Path output = Path.of(plan.output());
         final PeerSetup setup = PeerSetup.withFreePorts(
                 plan.nodes(),
@@ -99,7 +104,7 @@ public final class Trial {
                 Path.of(plan.buffers()));
         nodes.start(system, setup, output.resolve("nodes"), plan.key());
         if (system instanceof StoreSystem store && plan.loads().get(0).store() != null) {
-            new StoreMeter(store, nodes, plan).run(setup, this::report);
+            new StoreMeter(store, nodes, plan).run(setup, warmup, this::report);
             return;
         }
         final LoadMeter meter = new LoadMeter(nodes, output);
@@ -108,7 +113,7 @@ public final class Trial {
             if (load.logMegabytes() > 0) {
                 report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(load));
             } else {
-                report(measure(system, setup, nodes, meter, load));
+                report(measure(system, setup, meter, load));
             }
         }
     }
@@ -118,19 +123,13 @@ public final class Trial {
         out.println(words(figures));
     }
 
-    /**
-     * Runs every workload for a short time. The JIT compiler recompiles code when the workload changes. That compilation must not be
-     * measured, because it takes more processor time than the commands themselves.
-     */
     private void warmUp(final PeerSystem system, final PeerSetup setup) throws InterruptedException {
-        for (final PeerLoad load : plan.loads()) {
-            if (load.logMegabytes() == 0) {
-                try (OpenClients clients = new OpenClients(system, setup, load.commandBytes())) {
-                    LoadMeter.warmUp(
-                            load,
-                            clients.all(),
-                            plan.firstWarmupSeconds() / plan.loads().size());
-                }
+        final Map<Integer, List<PeerLoad>> bySize = plan.loads().stream()
+                .filter(load -> load.logMegabytes() == 0)
+                .collect(Collectors.groupingBy(PeerLoad::commandBytes, LinkedHashMap::new, Collectors.toList()));
+        for (final Map.Entry<Integer, List<PeerLoad>> size : bySize.entrySet()) {
+            try (OpenClients clients = new OpenClients(system, setup, size.getKey())) {
+                warmup.run(size.getValue(), clients.all(), bySize.size());
             }
         }
     }
@@ -138,7 +137,6 @@ public final class Trial {
     private LoadFigures measure(
             final PeerSystem system,
             final PeerSetup setup,
-            final NodeProcesses nodes,
             final LoadMeter meter,
             final PeerLoad load)
             throws IOException, InterruptedException {

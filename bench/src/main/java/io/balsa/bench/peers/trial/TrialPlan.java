@@ -11,7 +11,7 @@ import java.util.List;
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge
  * @param loads loads to run, in this order
- * @param firstWarmupSeconds length of the initial warm-up of the JVMs; this time is divided among the loads
+ * @param firstWarmupSeconds shortest length of the initial warm-up
  * @param warmupSeconds warm-up of each load
  * @param seconds measured duration of each load
  * @param folder empty folder for the nodes' data; the caller deletes it

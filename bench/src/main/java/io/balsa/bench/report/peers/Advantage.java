@@ -1,5 +1,6 @@
 package io.balsa.bench.report.peers;
 
+import io.balsa.compare.history.Parts;
 import io.balsa.compare.report.Format;
 import java.util.Arrays;
 
@@ -38,7 +39,7 @@ record Advantage(double[] ratios) {
     }
 
     double median() {
-        return PeerFigures.median(ratios);
+        return Parts.median(ratios);
     }
 
     /** Returns the lowest and the highest ratio, such as {@code 2.5 to 3.6×}. */

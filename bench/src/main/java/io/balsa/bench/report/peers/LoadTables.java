@@ -48,7 +48,7 @@ final class LoadTables {
                 "99.9%",
                 "longest",
                 "nodes' µs",
-                "client's µs",
+                "client's µs", "compiler",
                 "<remark");
         return fill(table, load);
     }
@@ -88,7 +88,7 @@ final class LoadTables {
                 Format.time(latency.p999Ns()),
                 Format.time(latency.maxNs()),
                 Format.digits(figures.nodeMicrosPerCommand()),
-                Format.digits(figures.clientMicrosPerCommand()),
+                Format.digits(figures.clientMicrosPerCommand()), figures.compilerShare() == null ? "" : Format.share(figures.compilerShare()),
                 failure);
     }
 
@@ -96,6 +96,7 @@ final class LoadTables {
     Table machine(final Environment environment) {
         final Table table = new Table("Machine", "<fact", "<value");
         table.row("processor time", String.join("; ", MachineFacts.disturbances(run)));
+        run.warmups().forEach(line -> table.row("warm-up", line));
         for (final MachineProbe probe : run.probes()) {
             table.row(
                     "disk and loopback " + probe.name(),

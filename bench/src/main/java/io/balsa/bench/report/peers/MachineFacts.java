@@ -5,6 +5,7 @@ import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.history.Parts;
 import io.balsa.compare.report.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +72,8 @@ final class MachineFacts {
         }
         final double[] medians = probes.stream()
                 .mapToDouble(probe -> probe.sync().p50Ns())
-                .sorted()
                 .toArray();
-        return " whose sync takes " + Format.time(Math.round(PeerFigures.median(medians)));
+        return " whose sync takes " + Format.time(Math.round(Parts.median(medians)));
     }
 
     private static double mean(final PeersRecord run, final ToDoubleFunction<LoadFigures> share) {

@@ -6,6 +6,7 @@ import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.stats.LatencySummary;
+import io.balsa.compare.history.Parts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,8 @@ final class PeerFigures {
         final double[] values = IntStream.rangeClosed(1, run.plan().rounds())
                 .mapToObj(round -> value(system, round, load, measure))
                 .flatMapToDouble(OptionalDouble::stream)
-                .sorted()
                 .toArray();
-        return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(median(values));
+        return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(Parts.median(values));
     }
 
     /** Compares Balsa with another system, round by round. */
@@ -85,12 +85,6 @@ final class PeerFigures {
                 })
                 .flatMapToDouble(OptionalDouble::stream)
                 .toArray());
-    }
-
-    /** Returns the median. The values must be sorted in ascending order. */
-    static double median(final double... ascending) {
-        final int middle = ascending.length / 2;
-        return ascending.length % 2 == 1 ? ascending[middle] : (ascending[middle - 1] + ascending[middle]) / 2;
     }
 
     private OptionalDouble value(final String system, final int round, final PeerLoad load, final PeerMeasure measure) {

@@ -1,29 +1,23 @@
-package io.balsa.bench.run;
+package io.balsa.bench.turns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.cluster.InProcessCluster;
-import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.SnapshotRounds.Round;
 import io.balsa.bench.stats.LatencySummary;
-import io.balsa.compare.platform.Progress;
+import io.balsa.bench.turns.SnapshotTurns.Round;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvEntry;
 import io.balsa.kv.tools.NodeProfile;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-class SnapshotRoundsTest {
+class SnapshotTurnsTest {
     private static final int MEGABYTES = 2;
 
     @TempDir
@@ -31,16 +25,12 @@ class SnapshotRoundsTest {
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
-    void shouldHoldAsMuchAsWasAskedForWhenTheStoreIsFilled() throws IOException, ProfileException {
+    void shouldHoldAsMuchAsWasAskedForWhenTheStoreIsFilled() throws IOException {
         final RunDirectory files = RunDirectory.create(place, Instant.EPOCH, "test", "abc");
-        final Progress progress = new Progress(
-                new PrintStream(OutputStream.nullOutputStream(), false, UTF_8), false, System::nanoTime, 0);
         try (InProcessCluster cluster = InProcessCluster.create(place, files.nodes(), NodeProfile.ofDefaults())) {
             cluster.start();
-            try (SnapshotRounds rounds =
-                            new SnapshotRounds(cluster, BenchSettings.of(Map.of()), files, progress, 1, 1);
-                    KvClient client = KvClient.connect(cluster.clientConfig().build())) {
-                rounds.fill(MEGABYTES);
+            try (KvClient client = KvClient.connect(cluster.clientConfig().build())) {
+                SnapshotTurns.fill(cluster, MEGABYTES);
 
                 final KvEntry first = client.get("state/0000000000".getBytes(UTF_8));
                 assertThat(first).isNotNull();

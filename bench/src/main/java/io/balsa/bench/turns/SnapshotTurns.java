@@ -1,21 +1,19 @@
-package io.balsa.bench.run;
+package io.balsa.bench.turns;
 
-import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
-import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.SnapshotPromise;
 import io.balsa.client.SnapshotRequest;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread.
  */
-public final class SnapshotRounds implements AutoCloseable {
+public final class SnapshotTurns {
     /** Length of the unmeasured part of each load, in seconds. */
     public static final double WARMUP_SECONDS = 2;
 
@@ -51,42 +49,29 @@ public final class SnapshotRounds implements AutoCloseable {
         }
     }
 
-    private final BenchCluster cluster;
-    private final BenchSettings settings;
-    private final LoadPhases phases;
-    private final Progress progress;
+    private final RunDirectory files;
     private final int ratePerSecond;
     private final double seconds;
-    private final LoadSeries series = new LoadSeries();
+
 
     /**
-     * Opens a session with a running cluster.
+     * Prepares the turns.
      *
-     * @param settings size and keys of the commands, and how long the warm-up takes
      * @param files directory for raw latencies
      * @param ratePerSecond rate of the open loop, at least 1
      * @param seconds measured duration of each load; must exceed the time that writing the snapshot takes
      */
-    public SnapshotRounds(
-            final BenchCluster cluster,
-            final BenchSettings settings,
-            final RunDirectory files,
-            final Progress progress,
-            final int ratePerSecond,
-            final double seconds) {
-        this.cluster = cluster;
-        this.settings = settings;
-        this.progress = progress;
+    public SnapshotTurns(final RunDirectory files, final int ratePerSecond, final double seconds) {
+        this.files = files;
         this.ratePerSecond = ratePerSecond;
         this.seconds = seconds;
-        phases = new LoadPhases(cluster, settings, files, progress);
     }
 
-    /** Fills the store with the given amount of data, under keys that the load does not use. */
-    public void fill(final int megabytes) {
+    /** Fills the store with the given amount of data, under keys that the load does not use. Returns the number of keys. */
+    public static int fill(final BenchCluster cluster, final int megabytes) {
         final KvCommands probe = KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, 1);
         final int count = (int) (((long) megabytes << 20) / probe.valueLength());
-        progress.phase("put %,d MB into the store".formatted(megabytes), 0);
+
         try (WorkloadPort port = new WorkloadPort(cluster.clientConfig(), KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, Math.max(1, count)))) {
             port.awaitConnected(CONNECT_TIMEOUT);
             final AtomicLong answered = new AtomicLong();
@@ -97,6 +82,7 @@ public final class SnapshotRounds implements AutoCloseable {
                 port.poll((tag, failure) -> onFilled(answered, failure), TimeUnit.MILLISECONDS.toNanos(10));
             }
         }
+        return count;
     }
 
     private static void onFilled(final AtomicLong answered, final @Nullable String failure) {
@@ -106,52 +92,37 @@ public final class SnapshotRounds implements AutoCloseable {
         answered.incrementAndGet();
     }
 
-    /** Runs an unmeasured load. Without it, the first round would measure the JIT compiler and not the snapshot. */
-    public void warmUp() throws InterruptedException {
-        final String failure = phases.warmUp(LoadSpec.warmup(settings)).failure(0);
-        if (failure != null) {
-            throw new IllegalStateException("the warm-up failed: " + failure);
-        }
+    /** Returns the load of a turn. */
+    public LoadSpec load(final String name) {
+        return new LoadSpec(name, 0, Arrivals.constant(ratePerSecond), WARMUP_SECONDS, seconds);
     }
 
     /**
-     * Runs one round: a load with a snapshot and a load without.
+     * Runs a load with a snapshot and a load without.
      *
-     * @param number number of the round, starting at 1; in rounds with an even number, the load with the snapshot runs first
+     * @param number number of the round, starting at 1; in even rounds, the load with the snapshot runs first
      * @throws IllegalStateException if a load failed or the leader cannot write its snapshot
      */
-    public Round run(final int number) throws IOException, InterruptedException {
+    public Round run(final StartedArm arm, final int number) throws IOException, InterruptedException {
         if (number % 2 == 0) {
-            final LatencySummary with = withSnapshot(number);
-            return new Round(load("without-" + number), with);
+            final LatencySummary with = withSnapshot(arm, number);
+            return new Round(measure(arm, "without-" + number), with);
         }
-        final LatencySummary without = load("without-" + number);
-        return new Round(without, withSnapshot(number));
+        return new Round(measure(arm, "without-" + number), withSnapshot(arm, number));
     }
 
-    /** Returns how the machine has disturbed the loads so far, with one line for each remark. The list is empty if the machine was quiet. */
-    public List<String> remarks() {
-        return series.remarks();
-    }
-
-    private LatencySummary withSnapshot(final int number) throws IOException, InterruptedException {
-        final ClientConfig leader = cluster.clientConfig().build();
+    private LatencySummary withSnapshot(final StartedArm arm, final int number) throws IOException, InterruptedException {
+        final ClientConfig leader = arm.cluster().clientConfig().build();
         final CompletableFuture<SnapshotPromise> asked = CompletableFuture.supplyAsync(
                 () -> SnapshotRequest.send(leader),
                 CompletableFuture.delayedExecutor(Math.round(WARMUP_SECONDS * 1e3), TimeUnit.MILLISECONDS));
-        final LatencySummary latencies = load("with-" + number);
+        final LatencySummary latencies = measure(arm, "with-" + number);
         awaitWritten(asked.join());
         return latencies;
     }
 
-    private LatencySummary load(final String name) throws IOException, InterruptedException {
-        final LoadSpec spec = new LoadSpec(name, 0, Arrivals.constant(ratePerSecond), WARMUP_SECONDS, seconds);
-        final MeasuredLoad measured = series.run(phases, spec);
-        final String failure = measured.result().failure(ratePerSecond);
-        if (failure != null) {
-            throw new IllegalStateException(name + ": " + failure);
-        }
-        return LatencySummary.of(measured.result().response().total());
+    private LatencySummary measure(final StartedArm arm, final String name) throws IOException, InterruptedException {
+        return LatencySummary.of(arm.measure(load(name), files).sustained().latencies());
     }
 
     /** Waits until the snapshot is written, so that it does not overlap with the next load. */
@@ -168,10 +139,5 @@ public final class SnapshotRounds implements AutoCloseable {
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-    }
-
-    @Override
-    public void close() {
-        phases.close();
     }
 }

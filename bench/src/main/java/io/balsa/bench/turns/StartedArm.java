@@ -1,0 +1,143 @@
+package io.balsa.bench.turns;
+
+import io.balsa.bench.cluster.ClusterUsage;
+import io.balsa.bench.cluster.ClusterWatch;
+import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.machine.JavaProgram;
+import io.balsa.bench.machine.Machine;
+import io.balsa.bench.probe.Disturbance;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.ProcessorTime;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadSpec;
+import io.balsa.bench.stages.StageBreakdown;
+import io.balsa.bench.stages.StagePart;
+import io.balsa.compare.environment.Environment;
+import io.balsa.node.StageSample;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/** One start of an arm: its nodes and its client. Use it only within {@link ClusterTurns#round}. */
+public final class StartedArm {
+    /** The time of a command outside the leader's stages: in the client, in the gateway, and between them. */
+    private static final String OUTSIDE = "client and gateway";
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
+
+    private final String name;
+    private final ProcessCluster cluster;
+    private final Machine clientMachine;
+    private final LoadProcess client;
+    private final Environment.Jvm jvm;
+    private final ClusterWatch watch;
+    private final Consumer<Turn> onMeasured;
+
+    /** The caller closes the cluster if this constructor fails. */
+    StartedArm(final ClusterArm arm, final ProcessCluster cluster, final BenchSettings settings, final Runnable tick, final Consumer<Turn> onMeasured)
+            throws IOException, InterruptedException {
+        name = arm.name();
+        this.cluster = cluster;
+        this.onMeasured = onMeasured;
+        cluster.start();
+        final JavaProgram nodes = arm.cluster().program();
+        final Path log = arm.logs().resolve("client.log");
+        clientMachine = cluster.loadMachines().get(0);
+        final Process process = cluster.spawn(
+                clientMachine,
+                JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath()),
+                arm.clientFlags(),
+                log);
+        client = new LoadProcess(process, log, tick);
+        jvm = client.connect(cluster, settings, true);
+        watch = cluster.watch();
+    }
+
+    /** Returns the name of the arm. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the nodes. */
+    public ProcessCluster cluster() {
+        return cluster;
+    }
+
+    /** Returns the JVM of the client. */
+    public Environment.Jvm jvm() {
+        return jvm;
+    }
+
+    /**
+     * Measures a turn.
+     *
+     * @param files directory for the raw latencies; null to write none
+     * @throws IllegalStateException if a command failed or got no answer
+     */
+    public Turn measure(final LoadSpec load, final @Nullable RunDirectory files) throws IOException, InterruptedException {
+        final String hlog = clientMachine.folder() + "/turn.hlog";
+        final ClusterUsage before = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false);
+        final ProcessUse useBefore = cluster.use();
+        final Optional<ProcessorTime> machineBefore = ProcessorTime.read();
+        final long fromNs = System.nanoTime() + Math.round(load.warmupSeconds() * 1e9);
+        final SentLoad sent = send(load, files == null ? null : hlog);
+        final Optional<ProcessorTime> machine = ProcessorTime.read();
+        final ProcessUse use = cluster.use().since(useBefore);
+        final ClusterUsage used = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
+        if (files != null) {
+            clientMachine.fetch(hlog, files.path().resolve(RunDirectory.hlog(load.name())));
+        }
+        final Disturbance disturbance = machineBefore
+                .flatMap(earlier -> machine.map(now -> Disturbance.between(earlier, now, use.cpuNs())))
+                .orElse(new Disturbance(0, 0));
+        final Turn turn = new Turn(load, sent, used, use.compilerNs(), disturbance, fromNs);
+        onMeasured.accept(turn);
+        return turn;
+    }
+
+    SentLoad send(final LoadSpec load, final @Nullable String hlog) throws IOException, InterruptedException {
+        final SentLoad sent = client.run(load, hlog);
+        cluster.check();
+        if (sent.failure() != null) {
+            throw new IllegalStateException(load.name() + ": " + sent.failure());
+        }
+        return sent;
+    }
+
+    /**
+     * Returns the mean time of a command in each stage, in nanoseconds; empty if the leader has timed too few commands.
+     *
+     * @param meanNs mean response time in the turns
+     */
+    public Map<String, Double> stages(final List<Turn> turns, final double meanNs) {
+        final List<StageSample> samples = turns.stream()
+                .map(turn -> turn.nodes().leaderId())
+                .distinct()
+                .flatMap(leaderId -> cluster.stageTimes(leaderId).stream())
+                .flatMap(file -> file.samples().stream())
+                .filter(sample -> turns.stream().anyMatch(turn -> turn.covers(sample.receivedNs())))
+                .toList();
+        final Map<String, Double> stages = new LinkedHashMap<>();
+        if (samples.size() >= StageBreakdown.LEAST_SAMPLES) {
+            stages.put(OUTSIDE, Math.max(0, meanNs - samples.stream().collect(Collectors.averagingLong(StageSample::totalNs))));
+            for (final StagePart part : StagePart.values()) {
+                if (!part.isParallel()) {
+                    stages.put(part.word(), samples.stream().collect(Collectors.averagingLong(part::ns)));
+                }
+            }
+        }
+        return stages;
+    }
+
+    void close() {
+        CloseHelper.closeAll(watch, cluster);
+    }
+}

@@ -1,0 +1,46 @@
+package io.balsa.bench.turns;
+
+import io.balsa.bench.cluster.ClusterUsage;
+import io.balsa.bench.probe.Disturbance;
+import io.balsa.bench.run.LoadSpec;
+import io.balsa.compare.fork.LatencyHistogram;
+
+/**
+ * The results of one load on one cluster. Costs include the unmeasured start of the load, and so do the commands that share them.
+ *
+ * @param nodes what the nodes used
+ * @param compilerNs processor time of the JIT compilers of nodes and client
+ * @param fromNs approximate start of the measured part, on the monotonic clock
+ */
+public record Turn(LoadSpec load, SentLoad sent, ClusterUsage nodes, long compilerNs, Disturbance disturbance, long fromNs) {
+    /** Returns the response times of the measured part. */
+    public Histogram latencies() {
+        return LatencyHistogram.decode(sent.histogram());
+    }
+
+    /** Divides a cost of this turn among its commands. */
+    public double perCommand(final long cost) {
+        return cost / (double) Math.max(1, sent.completed());
+    }
+
+    /** Returns the processor time of nodes and client. */
+    public long cpuNs() {
+        return nodes.cpuNs() + sent.cpuNs();
+    }
+
+    /**
+     * Returns this turn.
+     *
+     * @throws IllegalStateException if the load missed its rate, or no command was answered
+     */
+    public Turn sustained() {
+        if (sent.shortfall() != null) {
+            throw new IllegalStateException(load.name() + ": " + sent.shortfall());
+        }
+        return this;
+    }
+
+    boolean covers(final long timeNs) {
+        return timeNs >= fromNs && timeNs - fromNs < load.seconds() * 1e9;
+    }
+}
