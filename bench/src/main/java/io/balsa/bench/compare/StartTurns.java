@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.HdrHistogram.Histogram;
 
 /** Collects the turns of one load on one start of a cluster, and converts them to the record that {@link Starts} judges. */
 final class StartTurns {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.HdrHistogram.Histogram;
 
 /**
  * Runs trials on real clusters. Each trial has a new cluster. The clusters of a round warm up together, and take turns under each load.

@@ -143,7 +143,7 @@ public final class ClusterTurns implements AutoCloseable {
         return results;
     }
 
-    private void switchTo(final @Nullable StartedArm next) {
+    private void switchTo(final @Nullable StartedArm next) throws IOException {
         if (running != null) {
             running.cluster().pause(true);
         }

@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.fork.LatencyHistogram;
+import org.HdrHistogram.Histogram;
 
 /**
  * The results of one load on one cluster. Costs include the unmeasured start of the load, and so do the commands that share them.
