@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
         name = "run",
         description = {
             "Measures what the profile asks for, and writes tables and an HTML page. A profile can include:"
-                    + " measurements of the disk and the network, loads on three nodes, the highest rate that meets a"
+                    + " measurements of the disk and the network, loads on a cluster, the highest rate that meets a"
                     + " latency objective, kills of the leader, and benchmarks.",
             "Exit codes: 0 success; 1 an acknowledged command was lost or applied twice,"
                     + " or a benchmark allocates memory although it must not; 3 a part could not be measured,"
@@ -118,6 +119,9 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--profiles", paramLabel = "DIR", description = "Directory of the profiles. Default: profiles.")
     private @Nullable Path profiles;
+
+    @Mixin
+    private TopologyOptions topology;
 
     private RunCommand() {}
 
@@ -198,6 +202,7 @@ final class RunCommand implements Callable<Integer> {
         if (cluster.isEmpty()) {
             return ClusterSource.started(profile.settings().text(BenchSetting.CLUSTER_FORM));
         }
+        topology.reject("cannot change a running --cluster");
         try (RunningCluster running = new RunningCluster(cluster)) {
             running.start();
         } catch (final IllegalArgumentException e) {
@@ -213,7 +218,7 @@ final class RunCommand implements Callable<Integer> {
 
     private Profile profile(final Path place) {
         try {
-            return new ProfileCatalog(place).load(profileName);
+            return topology.applyTo(new ProfileCatalog(place).load(profileName));
         } catch (final ProfileException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

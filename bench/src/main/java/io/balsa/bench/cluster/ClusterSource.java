@@ -1,6 +1,5 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.kv.tools.NodeProfile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,13 +25,13 @@ public record ClusterSource(ClusterForm form, List<String> addresses) {
      *
      * @param place directory for the nodes' data
      * @param logs directory for the nodes' output
-     * @param nodes settings for the nodes, if the run starts them
+     * @param spec the nodes, if the run starts them
      * @throws IOException if a directory cannot be created
      */
-    public BenchCluster open(final Path place, final Path logs, final NodeProfile nodes) throws IOException {
+    public BenchCluster open(final Path place, final Path logs, final ClusterSpec spec) throws IOException {
         return switch (form) {
-            case PROCESSES -> ProcessCluster.create(place, logs, nodes);
-            case IN_PROCESS -> InProcessCluster.create(place, logs, nodes);
+            case PROCESSES -> ProcessCluster.create(place, logs, spec);
+            case IN_PROCESS -> InProcessCluster.create(place, logs, spec.nodes());
             case ADDRESSES -> new RunningCluster(addresses);
         };
     }

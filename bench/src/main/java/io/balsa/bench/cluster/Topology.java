@@ -1,12 +1,16 @@
 package io.balsa.bench.cluster;
 
+import io.balsa.bench.machine.SshSettings;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.NodeSetting;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +42,7 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
         if (nodes == 1 && delayMs + slowFollowerMs > 0) {
             throw new IllegalArgumentException("a delay between nodes needs at least two nodes: nodes=1");
         }
+        Stream.concat(hosts.stream(), loadHosts.stream()).forEach(SshSettings::checkHost);
         if (hosts.size() > nodes) {
             throw new IllegalArgumentException("more hosts than nodes: hosts=" + hosts.size() + ", nodes=" + nodes
                     + "; name machines for the load with --load-hosts");
@@ -50,12 +55,22 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
 
     /** Returns the topology that settings describe. */
     public static Topology of(final BenchSettings settings) {
+        return of(settings.values());
+    }
+
+    /** Returns the topology in the saved settings of a measurement. Missing keys have their defaults. */
+    public static Topology of(final Map<String, String> settings) {
+        final Function<BenchSetting, String> value = key -> settings.getOrDefault(key.key(), key.defaultValue());
         return new Topology(
-                settings.integer(BenchSetting.CLUSTER_NODES),
-                settings.number(BenchSetting.CLUSTER_DELAY_MS),
-                settings.number(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS),
-                names(settings.text(BenchSetting.HOSTS_NODES)),
-                names(settings.text(BenchSetting.HOSTS_LOAD)));
+                Integer.parseInt(value.apply(BenchSetting.CLUSTER_NODES)),
+                number(value.apply(BenchSetting.CLUSTER_DELAY_MS)),
+                number(value.apply(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS)),
+                names(value.apply(BenchSetting.HOSTS_NODES)),
+                names(value.apply(BenchSetting.HOSTS_LOAD)));
+    }
+
+    private static double number(final String text) {
+        return text.isEmpty() ? 0 : Double.parseDouble(text);
     }
 
     private static List<String> names(final String list) {
@@ -71,6 +86,11 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
     public long delayNs(final int fromId, final int toId) {
         final boolean isSlow = fromId == slowNodeId() || toId == slowNodeId();
         return fromId == toId ? 0 : Math.round((delayMs + (isSlow ? slowFollowerMs : 0)) * 1e6);
+    }
+
+    /** Returns the added round trip from a leader to each of its followers. */
+    public long[] addedRoundTripsNs() {
+        return IntStream.rangeClosed(2, nodes).mapToLong(nodeId -> 2 * delayNs(1, nodeId)).toArray();
     }
 
     /** Raises the election timeout of a profile to suit the delays, unless the profile sets the timeout itself. */

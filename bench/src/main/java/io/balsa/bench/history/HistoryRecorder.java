@@ -44,7 +44,7 @@ public final class HistoryRecorder {
 
     /**
      * Returns whether a run's figures are comparable with other runs on this machine. They are comparable only if the nodes were separate
-     * processes on this machine. In any other run, the nodes may have run on different hardware, or shared a JVM with the
+     * processes that the run started. In any other run, the nodes may have run on different hardware, or shared a JVM with the
      * load generator.
      */
     public static boolean takes(final RunRecord run) {
@@ -62,7 +62,7 @@ public final class HistoryRecorder {
                 Kind.RUN,
                 directory.path(),
                 run.startedAt(),
-                run.profile(),
+                run.series(),
                 directory.readEnvironment(),
                 RunFigures.of(run, directory),
                 null);

@@ -1,5 +1,6 @@
 package io.balsa.bench.history;
 
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.LoadRecord.Numbers;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -42,7 +44,13 @@ public final class RunFigures {
      */
     public static List<Figure> of(final RunRecord run, final RunDirectory directory) throws IOException {
         final RunFigures all = new RunFigures(run, directory);
-        all.addLimit();
+        if (run.ranHere()) {
+            all.addLimit();
+        }
+        if (run.loads().stream().map(LoadRecord::numbers).allMatch(load -> load == null || Remarks.isQuiet(load))) {
+            Optional.ofNullable(run.cluster().warmup()).map(WarmupRecord::fullSpeedSeconds)
+                    .ifPresent(seconds -> all.addSingle("warmup.full-speed", "s", seconds));
+        }
         for (final LoadRecord load : run.loads()) {
             final Numbers numbers = load.numbers();
             if (numbers != null && Remarks.isQuiet(numbers)) {
@@ -81,6 +89,7 @@ public final class RunFigures {
             addSingle(name + "p50-of-limit", "x", limitMultiple);
         }
         addSingle(name + "cpu", "us/command", numbers.cpuMicrosPerCommand());
+        Optional.ofNullable(numbers.compilerShare()).ifPresent(share -> addSingle(name + "compiler", "%", 100 * share));
         addSingle(name + "allocated", "B/command", numbers.allocatedBytesPerCommand());
         addSingle(name + "syncs", "syncs/command", numbers.syncsPerCommand());
     }

@@ -2,6 +2,7 @@ package io.balsa.bench.machine;
 
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import java.util.regex.Pattern;
 
 /**
  * How to use other machines.
@@ -11,6 +12,16 @@ import io.balsa.bench.profile.BenchSettings;
  * @param directory directory for jars and data on those machines
  */
 public record SshSettings(String configFile, String java, String directory) {
+    private static final Pattern HOST = Pattern.compile("[\\w\\[][\\w.@:/%+\\[\\]-]*(=[\\w.:%\\[\\]-]+)?");
+
+    /** @throws IllegalArgumentException unless the text is a destination of ssh, optionally followed by {@code =ADDRESS} */
+    public static void checkHost(final String host) {
+        if (!HOST.matcher(host).matches()) {
+            throw new IllegalArgumentException(
+                    "not a host: \"" + host + "\"; write [USER@]HOST or [USER@]HOST=ADDRESS, with commas between hosts");
+        }
+    }
+
     /** Reads the settings. */
     public static SshSettings of(final BenchSettings settings) {
         return new SshSettings(

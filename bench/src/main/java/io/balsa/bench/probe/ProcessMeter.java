@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +38,11 @@ public final class ProcessMeter {
 
     ProcessMeter(final Path proc) {
         this.proc = proc;
+    }
+
+    /** Like {@link #read}, for this process. */
+    public ProcessUse readOwn() {
+        return read(List.of(ProcessHandle.current().pid()));
     }
 
     /** Returns the total use of these processes, and of those in earlier calls. */

@@ -12,44 +12,47 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures three simultaneous syncs of one disk. The three nodes of a cluster on one machine sync in the same way.
+ * Measures simultaneous syncs of one disk. The nodes of a cluster on one machine sync in the same way.
  *
- * <p>Each round simulates one command. A leader and two followers start their syncs together, each on its own file. The next round starts
- * when all three syncs have ended. A commit waits for the second fastest sync of its round. To find that sync, the probe stores the times
+ * <p>Each round simulates one command. A leader and its followers start their syncs together, each on its own file. The next round starts
+ * when all syncs have ended. A commit waits for a majority of the syncs of its round. To find that time, the probe stores the times
  * of every round, and not only a distribution.
  */
 public final class SharedSyncProbe {
-    private static final int NODES = 3;
     private static final int MAX_ROUNDS = 1 << 17;
 
-    private final long[][] syncNs = new long[NODES][MAX_ROUNDS];
-    private final CyclicBarrier barrier = new CyclicBarrier(NODES, this::onRoundStart);
+    private final long[][] syncNs;
+    private final CyclicBarrier barrier;
     private final long durationNs;
     private long startNs;
     private int rounds;
     private volatile boolean running = true;
 
-    private SharedSyncProbe(final long durationNs) {
+    private SharedSyncProbe(final int size, final long durationNs) {
+        syncNs = new long[size][MAX_ROUNDS];
+        barrier = new CyclicBarrier(size, this::onRoundStart);
         this.durationNs = durationNs;
     }
 
     /**
      * Runs rounds for a given time.
      *
+     * @param size number of nodes
      * @param durationNs length of the measurement
      * @throws IOException if the disk fails
      * @throws InterruptedException if the thread is interrupted
      */
-    public static SharedSyncProbe run(final Path directory, final long durationNs)
+    public static SharedSyncProbe run(final Path directory, final int size, final long durationNs)
             throws IOException, InterruptedException {
-        final SharedSyncProbe probe = new SharedSyncProbe(durationNs);
-        final ExecutorService nodes = Executors.newFixedThreadPool(NODES);
+        final SharedSyncProbe probe = new SharedSyncProbe(size, durationNs);
+        final ExecutorService nodes = Executors.newFixedThreadPool(size);
         try {
             final List<Callable<Void>> tasks = new ArrayList<>();
-            for (int node = 0; node < NODES; node++) {
+            for (int node = 0; node < size; node++) {
                 final long[] samples = probe.syncNs[node];
                 tasks.add(() -> probe.syncInRounds(directory, samples));
             }
@@ -76,25 +79,16 @@ public final class SharedSyncProbe {
     }
 
     /**
-     * Returns the distribution of the time that a commit takes after the leader has received the command. Each round gives
-     * three durations: the leader's own sync, and for each follower a round trip plus its sync. The commit takes the second
-     * shortest of these durations.
+     * Returns the distribution of the time that a commit takes after the leader has received the command.
      *
      * @param peerRoundTripNs round trip between the leader and a follower
+     * @param addedNs added round trip to each follower
      */
-    public Histogram quorumLatencies(final long peerRoundTripNs) {
+    public Histogram quorumLatencies(final long peerRoundTripNs, final long[] addedNs) {
         final Histogram latencies = LatencyHistogram.create();
-        for (int round = 0; round < rounds; round++) {
-            LatencyHistogram.record(
-                    latencies,
-                    second(syncNs[0][round], peerRoundTripNs + syncNs[1][round], peerRoundTripNs + syncNs[2][round]));
-        }
+        IntStream.range(0, rounds).forEach(round ->
+            LatencyHistogram.record(latencies, CommitLimit.quorumNs(node -> syncNs[node][round], peerRoundTripNs, addedNs)));
         return latencies;
-    }
-
-    /** Returns the median of three values. */
-    static long second(final long a, final long b, final long c) {
-        return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
     }
 
     private Void syncInRounds(final Path directory, final long[] samples) throws IOException, InterruptedException {
@@ -114,7 +108,7 @@ public final class SharedSyncProbe {
     private void onRoundStart() {
         final long nowNs = System.nanoTime();
         if (rounds == 0) {
-            // Start the clock at the first round. On a busy disk, creating the three files may take longer than the
+            // Start the clock at the first round. On a busy disk, creating the files may take longer than the
             // whole measurement.
             startNs = nowNs;
         }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Compares a run with the previous run of the same profile, machine and JVM.
+ * Compares a run with the previous run of the same profile, topology, machine and JVM.
  *
  * <p>Even two runs of the same code differ, because the speed of the machine changes over time. So a difference is reported only if it is
  * at least 10%, and larger than the variation within each run. To judge a code change, use a comparison that runs both builds in turns.
@@ -54,7 +54,7 @@ final class LastRun {
             try {
                 final RunDirectory candidate = RunDirectory.open(earlier);
                 final RunRecord other = candidate.readRun();
-                if (other.profile().equals(run.profile())
+                if (other.series().equals(run.series())
                         && other.defects().isEmpty()
                         && isAlike(candidate.readEnvironment(), directory.readEnvironment())) {
                     return new LastRun(now, RunFigures.of(other, candidate));

@@ -1,6 +1,5 @@
 package io.balsa.bench.report;
 
-import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LoadRecord;
@@ -175,9 +174,7 @@ final class RunCharts {
      * other machines, because the limit applies only to this machine.
      */
     private @Nullable Double limitMs() {
-        return run.cluster().form() == ClusterForm.ADDRESSES
-                ? null
-                : run.limit().medianNs() / NS_PER_MS;
+        return run.ranHere() ? run.limit().medianNs() / NS_PER_MS : null;
     }
 
     private @Nullable Double limitMs(final String probeName) {

@@ -1,6 +1,7 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.cluster.ClusterEvent;
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.jmh.PathOrder;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.ClusterRecord;
@@ -39,12 +40,12 @@ final class RunTables {
     /** Results of each machine probe, with the time that the hardware alone needs for a commit. */
     Table machine() {
         final Table table = new Table(
-                "Machine: medians, ms",
+                run.ranHere() ? "Machine: medians, ms" : "This machine, which may not have run the nodes: medians, ms",
                 "<measured",
                 "after s",
                 "sync alone",
                 "p99",
-                "sync of three",
+                "sync of all nodes",
                 "p99",
                 "loopback",
                 "limit, own disk",
@@ -106,9 +107,9 @@ final class RunTables {
         return (run.durable() ? ", durable, " : ", NOT durable (sync.policy), ") + where(run.cluster());
     }
 
-    private static String where(final ClusterRecord cluster) {
+    private String where(final ClusterRecord cluster) {
         return switch (cluster.form()) {
-            case PROCESSES -> cluster.nodes() + " nodes in separate processes";
+            case PROCESSES -> run.topology().equals(Topology.DEFAULT) ? cluster.nodes() + " nodes in separate processes" : run.topology().describe();
             case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load generator";
             case ADDRESSES -> "cluster already running, nodes: " + cluster.nodes();
         };
@@ -129,7 +130,7 @@ final class RunTables {
                                         "p50/limit",
                                         "p99/limit",
                                         "hiccup p99",
-                                        "CPU us/cmd",
+                                        "CPU us/cmd", "compiler",
                                         "alloc B/cmd",
                                         "syncs/cmd"))
                         .toArray(String[]::new));
@@ -153,7 +154,7 @@ final class RunTables {
                 LimitMultiple.of(run, load, response.p50Ns()),
                 LimitMultiple.of(run, load, response.p99Ns()),
                 hiccup(numbers),
-                Format.digits(numbers.cpuMicrosPerCommand()),
+                Format.digits(numbers.cpuMicrosPerCommand()), share(numbers.compilerShare()),
                 Format.digits(numbers.allocatedBytesPerCommand()),
                 Format.digits(numbers.syncsPerCommand())));
         table.row(row.toArray(String[]::new));

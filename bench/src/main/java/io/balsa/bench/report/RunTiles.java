@@ -2,6 +2,7 @@ package io.balsa.bench.report;
 
 import io.balsa.bench.jmh.HarnessAllocation;
 import io.balsa.bench.jmh.PathOrder;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.KneeRecord;
@@ -29,6 +30,7 @@ final class RunTiles {
     /** Renders the figures as HTML tiles. */
     String render() {
         loads();
+        warmup();
         knee();
         failovers();
         allocation();
@@ -90,6 +92,19 @@ final class RunTiles {
             throw new IllegalStateException("load without numbers: name=" + load.name());
         }
         return numbers;
+    }
+
+    private void warmup() {
+        final WarmupRecord warmup = run.cluster().warmup();
+        if (warmup != null) {
+            final Double seconds = warmup.fullSpeedSeconds();
+            final Double compiler = warmup.compilerSeconds();
+            tile(
+                    "time to full speed",
+                    seconds == null ? "unknown" : Format.count(seconds) + " s",
+                    (seconds == null ? "not settled after " : "settled after ") + Format.count(warmup.seconds()) + " s"
+                            + (compiler == null ? "" : ", with " + Format.count(compiler) + " s of CPU for the compiler"));
+        }
     }
 
     private void knee() {

@@ -23,6 +23,9 @@ final class AddedFields {
         if (!run.has("cluster")) {
             run.putObject("cluster").put("form", ClusterForm.PROCESSES.name()).put("nodes", NODES);
         }
+        if (run.get("cluster") instanceof ObjectNode cluster) {
+            putNull(cluster, "warmup");
+        }
         if (!run.has("regressions")) {
             fillInRegressions(run);
         }
@@ -59,7 +62,7 @@ final class AddedFields {
             load.putArray("events");
         }
         if (load.get("numbers") instanceof ObjectNode numbers) {
-            List.of("hiccup", "refusedShare", "othersShare").forEach(field -> putNull(numbers, field));
+            List.of("hiccup", "refusedShare", "othersShare", "compilerShare").forEach(field -> putNull(numbers, field));
             numbers.withObjectProperty("operations");
         }
     }

@@ -4,7 +4,7 @@ import io.balsa.bench.probe.MachineProbe;
 import java.util.List;
 
 /**
- * How much the limit varied during a run. The limit is the time that the hardware alone needs for a durable commit, with three nodes on one
+ * How much the limit varied during a run. The limit is the time that the hardware alone needs for a durable commit, with all nodes on one
  * disk.
  *
  * @param lowestNs lowest limit of all probes

@@ -1,10 +1,10 @@
 package io.balsa.bench.result;
 
-import java.util.Map;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.stats.LatencySummary;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +65,7 @@ public record LoadRecord(
      * @param refusedShare share of the machine's processor time that its hypervisor or a CPU quota withheld during the load, 0 to 1; null
      *     if unknown
      * @param othersShare share of the machine's processor time that other programs used, 0 to 1; null if unknown
+     * @param compilerShare share of the JIT compilers in the processor time of nodes and load generators, 0 to 1; null if unknown
      * @param cpuMicrosPerCommand CPU time of all nodes for one command
      * @param allocatedBytesPerCommand heap allocated by the leader's agent threads for one command
      * @param syncsPerCommand syncs of the log per command, on all nodes together
@@ -80,6 +81,7 @@ public record LoadRecord(
             @Nullable Double limitMultipleP99,
             @Nullable Double refusedShare,
             @Nullable Double othersShare,
+            @Nullable Double compilerShare,
             double cpuMicrosPerCommand,
             double allocatedBytesPerCommand,
             double syncsPerCommand,

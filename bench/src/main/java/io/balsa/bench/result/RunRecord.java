@@ -1,5 +1,7 @@
 package io.balsa.bench.result;
 
+import io.balsa.bench.cluster.ClusterForm;
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.stats.LatencySummary;
 import java.util.ArrayList;
@@ -48,6 +50,21 @@ public record RunRecord(
         List<MicroRecord> benchmarks) {
     /** The version of this format. */
     public static final int SCHEMA_VERSION = 1;
+
+    /** Returns the topology of the nodes that the run has started. */
+    public Topology topology() {
+        return Topology.of(settings);
+    }
+
+    /** Returns whether the nodes ran on the machine that was probed. Only then does {@link #limit} apply to them. */
+    public boolean ranHere() {
+        return cluster.form() != ClusterForm.ADDRESSES && topology().hosts().isEmpty();
+    }
+
+    /** Returns the name of the runs that can be compared with this one: the profile, and the topology unless it is the default. */
+    public String series() {
+        return topology().equals(Topology.DEFAULT) ? profile : profile + ", " + topology().describe();
+    }
 
     /** Returns why the run is not valid, with one line for each problem and each failed load. The list is empty if the run is valid. */
     public List<String> defects() {

@@ -3,12 +3,13 @@ package io.balsa.bench.run;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.cluster.ClusterSource;
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.failover.FailoverTrial;
 import io.balsa.bench.gate.AllocationGate;
 import io.balsa.bench.jmh.JmhSuite;
-import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.probe.HiccupProbe;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -105,7 +106,7 @@ public final class BenchRun {
         this.startedAt = startedAt;
         settings = possible(profile.settings(), source.form());
         nodes = StageSettings.applyTo(profile.nodes(), settings.integer(BenchSetting.STAGES_EVERY));
-        measured = new ClusterRecord(source.form(), 0);
+        measured = new ClusterRecord(source.form(), 0, null);
         durable = !"NEVER".equalsIgnoreCase(profile.nodes().nodeProperties().getProperty(SYNC_POLICY, "EVERY_BATCH"));
         suite = new JmhSuite(settings);
         plan = RunPlan.of(settings, suite);
@@ -115,7 +116,8 @@ public final class BenchRun {
 
     private static BenchSettings possible(final BenchSettings settings, final ClusterForm form) {
         return switch (form) {
-            case PROCESSES -> settings;
+            // Fewer than three nodes cannot elect a leader after a kill.
+            case PROCESSES -> Topology.of(settings).nodes() < 3 ? settings.with(BenchSetting.FAILOVER_KILLS, "0") : settings;
             case IN_PROCESS -> settings.with(BenchSetting.FAILOVER_KILLS, "0");
             case ADDRESSES -> settings.with(BenchSetting.FAILOVER_KILLS, "0").with(BenchSetting.JMH_INCLUDE, "");
         };
@@ -134,7 +136,7 @@ public final class BenchRun {
      */
     public RunRecord execute() throws IOException, InterruptedException {
         directory.write(environment);
-        if (environment.dataDisk().inMemory()) {
+        if (environment.dataDisk().inMemory() && Topology.of(settings).hosts().isEmpty()) {
             problems.add("the data directory is in memory, so the run does not measure durable writes: directory="
                     + environment.dataDisk().directory() + ", file system="
                     + environment.dataDisk().fileSystem() + "; choose a directory on a disk with --data-dir");
@@ -168,7 +170,7 @@ public final class BenchRun {
     }
 
     private RunRecord save(final List<String> told) throws IOException {
-        final boolean here = source.form() != ClusterForm.ADDRESSES;
+        final boolean here = source.form() != ClusterForm.ADDRESSES && Topology.of(settings).hosts().isEmpty();
         final List<LoadRecord> records =
                 loads.stream().map(load -> load.toRecord(looks.all(), here)).toList();
         final RunRecord run = new RunRecord(
@@ -206,8 +208,8 @@ public final class BenchRun {
     }
 
     private void runCluster() throws IOException, InterruptedException {
-        progress.phase("the cluster: " + source.form().word(), RunPlan.START_SECONDS);
-        try (BenchCluster cluster = source.open(dataPlace, directory.nodes(), nodes)) {
+        progress.phase("the cluster: " + (source.form() == ClusterForm.PROCESSES ? Topology.of(settings).describe() : source.form().word()), RunPlan.START_SECONDS);
+        try (BenchCluster cluster = source.open(dataPlace, directory.nodes(), ClusterSpec.of(profile).withNodes(nodes))) {
             final Thread hook = new Thread(cluster::close, "bench-cluster-shutdown");
             shutdownHook = hook;
             Runtime.getRuntime().addShutdownHook(hook);
@@ -234,7 +236,7 @@ public final class BenchRun {
     private void ask(final BenchCluster cluster) {
         try (ClusterWatch watch = cluster.watch()) {
             final List<StatusReport> reports = watch.ask();
-            measured = new ClusterRecord(source.form(), reports.size());
+            measured = new ClusterRecord(source.form(), reports.size(), null);
             durable = reports.stream().allMatch(report -> report.syncMode() == SyncMode.EVERY_BATCH);
         }
     }
@@ -258,11 +260,7 @@ public final class BenchRun {
             return;
         }
         try (LoadPhases phases = new LoadPhases(cluster, settings, directory, progress)) {
-            final LoadResult warmup = phases.warmUp(LoadSpec.warmup(settings));
-            final String failure = warmup.failure(0);
-            if (failure != null) {
-                throw new IllegalStateException("the warm-up failed: " + failure);
-            }
+            measured = new ClusterRecord(measured.form(), measured.nodes(), phases.warmUp(LoadSpec.warmup(settings).outstanding()));
             for (final LoadSpec spec : plan.closedLoops()) {
                 if (RunPlan.isSingle(spec)) {
                     look("before one outstanding");

@@ -1,8 +1,5 @@
 package io.balsa.bench.run;
 
-import io.balsa.bench.stats.LatencyLog;
-import java.nio.file.Path;
-import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterEvents;
 import io.balsa.bench.cluster.ClusterUsage;
@@ -14,15 +11,21 @@ import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.OpenLoop;
 import io.balsa.bench.load.Pacer;
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.HiccupWatch;
+import io.balsa.bench.probe.ProcessMeter;
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.ProcessorTime;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.StageRecord;
 import io.balsa.bench.stages.StageBreakdown;
+import io.balsa.bench.stats.LatencyLog;
 import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.client.StatusReport;
 import io.balsa.compare.platform.Progress;
@@ -30,6 +33,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +75,7 @@ public final class LoadPhases implements AutoCloseable {
     private final RunDirectory directory;
     private final Progress progress;
     private final WorkloadPort port;
+    private final ProcessMeter meter = new ProcessMeter();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
     /**
@@ -117,6 +122,33 @@ public final class LoadPhases implements AutoCloseable {
     }
 
     /**
+     * Sends load until the nodes and the load generator are warm, or the limit in the settings is reached.
+     *
+     * @throws IllegalStateException if commands fail
+     */
+    public WarmupRecord warmUp(final int outstanding) throws InterruptedException {
+        final Warmup warmup = Warmup.of(settings, use());
+        progress.phase("warm-up, %,d outstanding".formatted(outstanding), warmup.plannedSeconds());
+        final LoadSpec slice = new LoadSpec("warmup", outstanding, null, 0, warmup.sliceSeconds());
+        while (!warmup.isOver()) {
+            final LoadWindow window = window(slice);
+            port.begin();
+            final LoadResult result = new ClosedLoop(port, outstanding, SystemNanoClock.INSTANCE, window, track(slice.name(), window)).run();
+            if (result.refused() + result.unanswered() > 0) {
+                throw new IllegalStateException("the warm-up failed: " + result.failure(0));
+            }
+            warmup.onSlice(result.answeredPerSecond(), use());
+            progress.tick();
+        }
+        progress.result(warmup.result().describe());
+        return warmup.result();
+    }
+
+    private ProcessUse use() {
+        return cluster.use().plus(meter.readOwn());
+    }
+
+    /**
      * Runs one workload and measures it.
      *
      * @throws IOException when raw latencies cannot be written
@@ -154,6 +186,7 @@ public final class LoadPhases implements AutoCloseable {
         try {
             final Future<LoadResult> load = start(generator);
             await(window.measureFromNs(), load);
+            final ProcessUse useBefore = use();
             final long completedBefore = generator.completed();
             final Optional<ProcessorTime> busyBefore = ProcessorTime.read();
             final long ownBefore = ownCpuNs();
@@ -166,6 +199,7 @@ public final class LoadPhases implements AutoCloseable {
             final long ownNs = ownCpuNs() - ownBefore;
             final Optional<ProcessorTime> busyAfter = ProcessorTime.read();
             events.onLook(System.nanoTime(), after);
+            final ProcessUse processes = use().since(useBefore);
             final LoadResult result = resultOf(spec, load);
             hiccupWatch.stop();
             final ClusterUsage used = usage(after).since(usage(before));
@@ -179,6 +213,7 @@ public final class LoadPhases implements AutoCloseable {
                     hiccups,
                     busyBefore.flatMap(earlier -> busyAfter.map(now -> Disturbance.between(earlier, now, measuredNs))),
                     used,
+                    processes,
                     completed,
                     events.events(),
                     RunDirectory.hlog(spec.name()),

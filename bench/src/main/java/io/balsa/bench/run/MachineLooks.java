@@ -1,5 +1,6 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -31,9 +32,9 @@ final class MachineLooks {
                 progress.elapsedSeconds() + seconds / 2,
                 directory,
                 settings.integer(BenchSetting.COMMAND_BYTES),
-                settings.nanos(BenchSetting.PROBE_SECONDS));
+                settings.nanos(BenchSetting.PROBE_SECONDS), Topology.of(settings).addedRoundTripsNs());
         probes.add(probe);
-        progress.result("sync %,.0f us, 3 parallel syncs %,.0f us, loopback %,.0f us; hardware limit %,.0f us"
+        progress.result("sync %,.0f us, parallel syncs %,.0f us, loopback %,.0f us; hardware limit %,.0f us"
                 .formatted(
                         probe.sync().p50Ns() / 1e3,
                         probe.sharedSync().p50Ns() / 1e3,

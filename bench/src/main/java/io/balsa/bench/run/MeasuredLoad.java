@@ -1,19 +1,20 @@
 package io.balsa.bench.run;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.MachineProbe;
+import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.StageRecord;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.bench.stats.LatencyTrack;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
  *     report it
  * @param used resources that the cluster used in the measured part
+ * @param processes processor time of the nodes and the load generators in the measured part
  * @param completedMeanwhile number of commands answered between the two status queries from which {@code used} is computed
  * @param events events on the nodes
  * @param stages time of the commands in each stage; null if the leader sampled too few of them
@@ -37,6 +39,7 @@ public record MeasuredLoad(
         LatencyTrack hiccups,
         Optional<Disturbance> disturbance,
         ClusterUsage used,
+        ProcessUse processes,
         long completedMeanwhile,
         List<ClusterEvent> events,
         String hlog,
@@ -92,6 +95,7 @@ public record MeasuredLoad(
                 limitNs == null
                         ? null
                         : disturbance.map(Disturbance::othersShare).orElse(null),
+                processes.compilerShare(),
                 used.cpuNs() / NS_PER_US / commands,
                 used.leaderAllocatedBytes() / commands,
                 used.syncs() / commands,

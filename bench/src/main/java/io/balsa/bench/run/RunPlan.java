@@ -1,6 +1,8 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.jmh.JmhSuite;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.KneeRecord;
@@ -109,7 +111,7 @@ record RunPlan(
                 + benchmarks * secondsPerBenchmark
                 + REPORT_SECONDS;
         if (wantsCluster()) {
-            seconds += START_SECONDS + settings.seconds(BenchSetting.WARMUP_SECONDS);
+            seconds += START_SECONDS + Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
         }
         for (final LoadSpec spec : closedLoops) {
             seconds += spec.totalSeconds();

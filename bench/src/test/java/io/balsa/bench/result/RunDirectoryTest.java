@@ -26,7 +26,7 @@ class RunDirectoryTest {
 
         final RunRecord run = RunDirectory.open(copy).readRun();
 
-        assertThat(run.cluster()).isEqualTo(new ClusterRecord(ClusterForm.PROCESSES, 3));
+        assertThat(run.cluster()).isEqualTo(new ClusterRecord(ClusterForm.PROCESSES, 3, null));
         assertThat(run.knee()).isNull();
         assertThat(run.loads()).isNotEmpty().allSatisfy(load -> {
             assertThat(load.events()).isEmpty();

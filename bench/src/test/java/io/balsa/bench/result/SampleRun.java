@@ -5,6 +5,7 @@ import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.probe.CommitLimit;
 import io.balsa.bench.probe.MachineProbe;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.stages.StageBreakdown;
@@ -103,7 +104,7 @@ public final class SampleRun {
                 "86efc4900000000000000000000000000000beef",
                 true,
                 true,
-                new ClusterRecord(ClusterForm.PROCESSES, 3),
+                new ClusterRecord(ClusterForm.PROCESSES, 3, new WarmupRecord(52, 41.0, 33.0, null)),
                 List.of("benchmarks <not> run: cause=\"lock\" & key"),
                 List.of(),
                 BenchSettings.of(Map.of()).values(),
@@ -181,6 +182,7 @@ public final class SampleRun {
                         summary.p99Ns() / 366e3,
                         0.001,
                         0.02,
+                        0.01,
                         21.3,
                         0.4,
                         2.9,
@@ -279,7 +281,7 @@ public final class SampleRun {
                 summary(syncUs * US, 2_000),
                 summary(syncUs * 3 / 2 * US, 2_000),
                 summary(63 * US, 8_000),
-                CommitLimit.of(63 * US, syncUs * US, 63 * US + syncUs * 3 / 2 * US));
+                CommitLimit.of(63 * US, syncUs * US, 63 * US + syncUs * 3 / 2 * US, new long[2]));
     }
 
     private LatencySummary summary(final long medianNs, final int samples) {

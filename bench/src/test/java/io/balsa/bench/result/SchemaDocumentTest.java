@@ -17,6 +17,7 @@ import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.CommitLimit;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.bench.tune.CandidateRecord;
 import io.balsa.bench.tune.Effect;
@@ -67,6 +68,7 @@ class SchemaDocumentTest {
             Map.entry(LoadRecord.Numbers.class, "numbers"),
             Map.entry(ClusterEvent.class, "events"),
             Map.entry(ClusterRecord.class, "cluster"),
+            Map.entry(WarmupRecord.class, "warm-up"),
             Map.entry(KneeRecord.class, "knee"),
             Map.entry(KneeRecord.Step.class, "knee steps"),
             Map.entry(FailoverRecord.class, "failovers"),
