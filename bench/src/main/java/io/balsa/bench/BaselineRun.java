@@ -1,5 +1,6 @@
 package io.balsa.bench;
 
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.BaselineBuilds;
 import io.balsa.bench.compare.BenchmarkEdits;
@@ -64,7 +65,7 @@ final class BaselineRun {
         this.profile = profile;
         this.save = name("--save", save);
         this.baseline = name("--baseline", baseline);
-        settings = this.save == null && this.baseline == null
+        settings = (this.save == null && this.baseline == null) || !Workloads.isBuiltIn(profile.settings())
                 ? profile.settings()
                 : profile.settings().with(
                         BenchSetting.COMPARE_BENCHMARKS, String.join(";", new WantedBenchmarks(command).of(profile.settings())));
@@ -93,6 +94,9 @@ final class BaselineRun {
     Callable<Integer> prepare(final Path dataPlace) throws IOException, InterruptedException {
         if (save == null && baseline == null) {
             return () -> 0;
+        }
+        if (!Workloads.isBuiltIn(settings)) {
+            return new ServiceBaseline(home, profile, dataPlace).prepare(save, baseline, resumes);
         }
         final Suite suite = Suite.find(home, dataPlace);
         final BaselineBuilds builds = new BaselineBuilds(home, new ArmBuilder(suite, System.out::println));

@@ -1,5 +1,6 @@
 package io.balsa.bench;
 
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profiling.BenchmarkProfiler;
 import io.balsa.bench.profiling.FlamePage;
@@ -77,10 +78,14 @@ final class FlameCommand implements Callable<Integer> {
     @Mixin
     private FlameOptions options;
 
+    @Mixin
+    private WorkloadOptions workload;
+
     private FlameCommand() {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        isLoad |= workload.isGiven();
         check();
         options.check();
         final Path home = Path.of(System.getProperty("balsa.home", ""));
@@ -132,14 +137,14 @@ final class FlameCommand implements Callable<Integer> {
     }
 
     private int drawLoad(final Path home) throws IOException, InterruptedException {
-        final Profile profile = options.profile(home);
+        final Profile profile = workload.applyTo(options.profile(home));
         final List<ProfileEvent> events = options.events(ProfileEvent.CPU, ProfileEvent.WALL);
         final double seconds = options.seconds();
         final Environment environment = EnvironmentReader.read(
                 home, home.resolve("results"), profile.nodes().jvmArguments());
         final Path directory = options.directory(home, "load-" + environment.commit7());
         final String load = String.format(
-                Locale.ROOT, "%d commands outstanding for %.1f s, profile %s", outstanding, seconds, profile.name());
+                Locale.ROOT, "%d commands outstanding for %.1f s, profile %s, workload %s", outstanding, seconds, profile.name(), profile.settings().text(BenchSetting.WORKLOAD));
         final LoadFlames flames = new LoadFlames(environment, directory, load, tail);
         final List<Path> pages = new ArrayList<>();
         System.out.println("starting and warming up three nodes");

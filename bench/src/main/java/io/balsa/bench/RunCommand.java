@@ -123,6 +123,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private TopologyOptions topology;
 
+    @Mixin
+    private WorkloadOptions workload;
+
     private RunCommand() {}
 
     @Override
@@ -205,6 +208,9 @@ final class RunCommand implements Callable<Integer> {
         topology.reject("cannot change a running --cluster");
         try (RunningCluster running = new RunningCluster(cluster)) {
             running.start();
+            if (profile.settings().text(BenchSetting.SERVICE).isEmpty()) {
+ running.checkStore();
+ }
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--cluster: " + e.getMessage(), e);
         }
@@ -218,7 +224,7 @@ final class RunCommand implements Callable<Integer> {
 
     private Profile profile(final Path place) {
         try {
-            return topology.applyTo(new ProfileCatalog(place).load(profileName));
+            return topology.applyTo(workload.applyTo(new ProfileCatalog(place).load(profileName)));
         } catch (final ProfileException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

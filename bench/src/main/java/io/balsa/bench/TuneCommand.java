@@ -1,5 +1,8 @@
 package io.balsa.bench;
 
+import io.balsa.bench.tune.Goal;
+import java.util.Objects;
+import picocli.CommandLine.Mixin;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
@@ -65,13 +68,22 @@ final class TuneCommand implements Callable<Integer> {
     @Option(
             names = "--objective",
             paramLabel = "WORD",
-            defaultValue = "balanced",
             description = {
                 "What to improve. throughput: commands per second when many commands are outstanding;"
                         + " p99.9: the 99.9th percentile of the response time at a fixed rate; cpu:"
-                        + " processor time per command at that rate; balanced: all three. Default: ${DEFAULT-VALUE}."
+                        + " processor time per command at that rate; balanced: all three; p99: the 99th percentile at that rate," + " even if it costs throughput or processor time. Default: balanced, or p99 with --p99."
             })
-    private String objective;
+    private @Nullable String objective;
+
+    @Option(names = "--rate", paramLabel = "N", description = "The fixed rate, per second. Default: 30%% of the throughput.")
+    private @Nullable Integer rate;
+
+    @Option(names = "--p99", paramLabel = "MS", description = "The goal for the 99th percentile at --rate, in milliseconds."
+            + " The exit code is then 0 if the best profile meets it, and 2 if not.")
+    private @Nullable Double p99Ms;
+
+    @Mixin
+    private WorkloadOptions workload;
 
     @Option(
             names = "--from",
@@ -145,14 +157,21 @@ final class TuneCommand implements Callable<Integer> {
 
     /** Returns the exit code of a search. */
     static int exitCode(final TuningRecord tuning) {
-        return tuning.promoted() ? 0 : Main.EXIT_UNDECIDED;
+        return Objects.requireNonNullElse(tuning.goalMet(), tuning.promoted()) ? 0 : Main.EXIT_UNDECIDED;
     }
 
     private TuneRequest request(final Path place) {
         if (!(minutes >= FEWEST_MINUTES && minutes <= MOST_MINUTES)) {
             throw wrong("--minutes: found=" + minutes + ", expected=5 to 1440; a shorter search cannot find anything");
         }
-        final Objective wanted = Objective.of(objective)
+        if (rate != null && rate < 1) {
+            throw wrong("--rate: found=" + rate + ", expected=1 or more");
+        }
+        if (p99Ms != null && (rate == null || !(p99Ms > 0))) {
+            throw wrong("--p99: found=" + p99Ms + ", expected=milliseconds above 0, together with --rate");
+        }
+        final Goal goal = new Goal(rate == null ? 0 : rate, p99Ms == null ? 0 : p99Ms);
+        final Objective wanted = Objective.of(Objects.requireNonNullElse(objective, p99Ms == null ? "balanced" : "p99"))
                 .orElseThrow(() ->
                         wrong("--objective: unknown: found=" + objective + ", expected=one of " + Objective.words()));
         if (!Baseline.isName(name)) {
@@ -163,9 +182,9 @@ final class TuneCommand implements Callable<Integer> {
                     + "; choose another name, or use --force to let a better profile replace it");
         }
         try {
-            final Profile profile = new ProfileCatalog(place).load(from);
+            final Profile profile = workload.applyTo(new ProfileCatalog(place).load(from));
             final long drawn = seed == null ? System.nanoTime() >>> 8 & 0xFFFF_FFFFL : seed;
-            return new TuneRequest(profile, name, wanted, minutes, drawn, place);
+            return new TuneRequest(profile, name, wanted, goal, minutes, drawn, place);
         } catch (final ProfileException e) {
             throw wrong("--from: " + e.getMessage());
         }

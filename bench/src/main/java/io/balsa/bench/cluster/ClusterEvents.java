@@ -1,5 +1,6 @@
 package io.balsa.bench.cluster;
 
+import java.util.LinkedHashMap;
 import io.balsa.client.StatusReport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,17 +9,19 @@ import java.util.Map;
 
 /**
  * Detects events on the nodes by comparing their counters in consecutive status reports. The exact time of an event between two reports
- * is unknown.
+ * is unknown. In a long load, neighbouring events are joined, so that their number is bounded.
  *
  * <p>Threading: one thread.
  */
 public final class ClusterEvents {
     private static final double NS_PER_SECOND = 1e9;
+    private static final int MOST_EVENTS = 2_000;
 
     private final long startNs;
     private final boolean oneProcess;
     private final List<ClusterEvent> events = new ArrayList<>();
     private final Map<Integer, StatusReport> last = new HashMap<>();
+    private double joinedSeconds = 0.5;
     private double lastSeconds;
     private long lastTerm;
     private int lastLeaderId;
@@ -62,6 +65,25 @@ public final class ClusterEvents {
             collectionsAreTold = oneProcess;
         }
         lastSeconds = seconds;
+        while (events.size() > MOST_EVENTS) {
+            joinedSeconds *= 2;
+            final List<ClusterEvent> fewer = joined(events, joinedSeconds);
+            events.clear();
+            events.addAll(fewer);
+            // Try the same span first next time: the events since then are not joined yet.
+            joinedSeconds /= events.size() < MOST_EVENTS / 2 ? 2 : 1;
+        }
+    }
+
+    /** Joins the events of one kind and node within each span of time, and keeps their sums. */
+    private static List<ClusterEvent> joined(final List<ClusterEvent> events, final double spanSeconds) {
+        final Map<List<?>, ClusterEvent> joined = new LinkedHashMap<>();
+        for (final ClusterEvent event : events) {
+            joined.merge(List.of(event.kind(), event.nodeId(), (long) (event.fromSeconds() / spanSeconds)), event,
+                    (first, next) -> new ClusterEvent(first.kind(), first.nodeId(), first.fromSeconds(), next.untilSeconds(),
+                            first.count() + next.count(), first.tookNs() + next.tookNs()));
+        }
+        return List.copyOf(joined.values());
     }
 
     /** Returns the events, in order of time. */

@@ -1,5 +1,6 @@
 package io.balsa.bench.cluster;
 
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.machine.SshSettings;
 import io.balsa.bench.profile.Profile;
@@ -16,10 +17,11 @@ import io.balsa.kv.tools.NodeProfile;
  * @param ssh how to use the hosts of the topology
  */
 public record ClusterSpec(JavaProgram program, NodeProfile nodes, boolean hasTls, Topology topology, SshSettings ssh) {
-    /** Returns the key-value store of this build, with the node settings and the topology of a profile. */
+    /** Returns this build, with the service, the node settings and the topology of a profile. */
     public static ClusterSpec of(final Profile profile) {
+        final String service = profile.settings().text(BenchSetting.SERVICE);
         return new ClusterSpec(
-                JavaProgram.of(KvServer.class),
+                service.isEmpty() ? JavaProgram.of(KvServer.class) : JavaProgram.of(ServiceNode.class, service),
                 profile.nodes(),
                 false,
                 Topology.of(profile.settings()),

@@ -30,7 +30,7 @@ public final class RunningCluster implements BenchCluster {
     }
 
     /**
-     * Queries all nodes, and checks that they run the key-value store. The load would damage the state of another service.
+     * Queries all nodes.
      *
      * @throws ClusterException if the cluster cannot be measured; the message says why and what to do
      */
@@ -39,6 +39,14 @@ public final class RunningCluster implements BenchCluster {
         try (ClusterWatch watch = watch()) {
             clusterId = watch.awaitLeader(LEADER_TIMEOUT).get(0).clusterId();
         }
+    }
+
+    /**
+     * Checks that the nodes run the key-value store. A load for the store would damage the state of another service.
+     *
+     * @throws ClusterException if they do not
+     */
+    public void checkStore() {
         try (KvClient client = KvClient.open(clientConfig().build())) {
             client.checkService();
         } catch (final KvException | ClientException e) {

@@ -1,5 +1,8 @@
 package io.balsa.bench.load;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.balsa.bench.profile.BenchSetting;
 import java.util.List;
 import io.balsa.bench.workload.Workload;
@@ -14,6 +17,14 @@ public final class Workloads {
     /** Returns whether the workload is one of those for the key-value store. */
     public static boolean isBuiltIn(final BenchSettings settings) {
         return settings.text(BenchSetting.WORKLOAD).matches(BUILT_IN);
+    }
+
+    /** Returns what to append to a profile's name, so that the history keeps workloads apart. It is empty for the default workload. */
+    public static String suffix(final Map<String, String> settings) {
+        return Stream.of(BenchSetting.SERVICE, BenchSetting.WORKLOAD, BenchSetting.WORKLOAD_CLIENTS)
+                .filter(setting -> !settings.getOrDefault(setting.key(), setting.defaultValue()).equals(setting.defaultValue()))
+                .map(setting -> ", " + setting.key() + " " + settings.get(setting.key()))
+                .collect(Collectors.joining());
     }
 
     /**

@@ -99,6 +99,11 @@ public final class BenchSettings {
         return Math.round(seconds(setting) * NS_PER_SECOND);
     }
 
+    /** Returns whether a setting has its default value. */
+    public boolean isDefault(final BenchSetting setting) {
+        return text(setting).equals(setting.defaultValue());
+    }
+
     /** Returns the value as text. */
     public String text(final BenchSetting setting) {
         return values.getOrDefault(setting.key(), setting.defaultValue());

@@ -19,7 +19,7 @@ public final class ConsoleReport {
                 tables.environment(),
                 tables.machine(),
                 tables.closedLoops(),
-                tables.openLoops(),
+                tables.openLoops(), tables.operations(),
                 StageTables.summary(run, stages),
                 tables.knee(),
                 tables.events(),

@@ -60,6 +60,7 @@ public final class HtmlReport {
         final List<String> unmeasured = new ArrayList<>();
         parts.put("closed", section(tables.closedLoops(), "closed loops", unmeasured));
         parts.put("open", section(tables.openLoops(), "open loops", unmeasured));
+        parts.put("operations", section(tables.operations(), "kinds of operation", new ArrayList<>()));
         parts.put("stageBars", StageBars.render(stages));
         parts.put("stages", section(StageTables.summary(run, stages), "stage times", unmeasured));
         parts.put("stageLatencies", details(StageTables.latencies(stages)));

@@ -1,5 +1,6 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LoadRecord;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RunCharts {
     private static final double NS_PER_MS = 1e6;
     private static final double MS_PER_SECOND = 1e3;
+    private static final int COLORS = 6;
 
     private final RunRecord run;
     private final RunDirectory directory;
@@ -40,7 +42,9 @@ final class RunCharts {
             charts.add(KneeChart.of(knee));
         }
         for (final LoadRecord load : run.loads()) {
-            if (load.numbers() != null) {
+            final LoadRecord.Numbers numbers = load.numbers();
+            if (numbers != null) {
+                addIfDrawable(charts, operations(load, numbers));
                 charts.add(layers(load));
                 charts.add(overTime(load));
             }
@@ -81,6 +85,14 @@ final class RunCharts {
         addLayer(series, "hiccup", "--s5", load, LoadRecord.hiccupTag(load.name()));
         return new Chart(
                 "layers", "layers", label(load), PercentileCurve.x(), series, limitMs(load.probe()), List.of());
+    }
+
+    private Chart operations(final LoadRecord load, final LoadRecord.Numbers numbers) throws IOException {
+        final List<Chart.Series> series = new ArrayList<>();
+        for (final String kind : numbers.operations().keySet()) {
+            addLayer(series, kind, "--s" + series.size() % COLORS, load, LatencyTrack.kindTag(load.name(), kind));
+        }
+        return new Chart("operations", "layers", label(load), PercentileCurve.x(), series, null, List.of());
     }
 
     private void addLayer(

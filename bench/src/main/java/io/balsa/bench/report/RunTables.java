@@ -1,5 +1,6 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.jmh.PathOrder;
@@ -103,6 +104,22 @@ final class RunTables {
         return table;
     }
 
+    /** The kinds of operation in each load. */
+    Table operations() {
+        final Table table = new Table("Operations of " + run.settings().get(BenchSetting.WORKLOAD.key()) + ": latency in ms",
+                "<load", "<operation", "per second", "p50", "p90", "p99", "p99.9", "max");
+        for (final LoadRecord load : run.loads()) {
+            final LoadRecord.Numbers numbers = load.numbers();
+            if (numbers != null) {
+                numbers.operations().forEach((kind, latency) -> table.row(Stream.concat(
+                        Stream.of(load.name(), kind, Format.count(latency.count() / load.measuredSeconds())),
+                        Stream.of(latency.p50Ns(), latency.p90Ns(), latency.p99Ns(), latency.p999Ns(), latency.maxNs())
+                                .map(ns -> latency.count() == 0 ? NONE : Format.ms(ns))).toArray(String[]::new)));
+            }
+        }
+        return table;
+    }
+
     private String durability() {
         return (run.durable() ? ", durable, " : ", NOT durable (sync.policy), ") + where(run.cluster());
     }
@@ -184,8 +201,7 @@ final class RunTables {
                         load.name(),
                         Format.count(count(load, ClusterEvent.Kind.COLLECTION)),
                         Long.toString(load.events().stream()
-                                .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION)
-                                .count()),
+                                .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION).mapToLong(event -> Math.max(1, event.count())).sum()),
                         Format.count(slowSyncs),
                         slowSyncs == 0 ? NONE : Format.ms(slowSyncNs / slowSyncs),
                         load.events().stream()

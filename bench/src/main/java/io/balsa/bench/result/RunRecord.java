@@ -1,5 +1,6 @@
 package io.balsa.bench.result;
 
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.probe.MachineProbe;
@@ -61,9 +62,9 @@ public record RunRecord(
         return cluster.form() != ClusterForm.ADDRESSES && topology().hosts().isEmpty();
     }
 
-    /** Returns the name of the runs that can be compared with this one: the profile, and the topology unless it is the default. */
+    /** Returns the name of the runs that can be compared with this one: the profile, and topology and workload unless they are the defaults. */
     public String series() {
-        return topology().equals(Topology.DEFAULT) ? profile : profile + ", " + topology().describe();
+        return (topology().equals(Topology.DEFAULT) ? profile : profile + ", " + topology().describe()) + Workloads.suffix(settings);
     }
 
     /** Returns why the run is not valid, with one line for each problem and each failed load. The list is empty if the run is valid. */

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BenchRun {
     private static final String SYNC_POLICY = "sync.policy";
+    private static final double REACHABLE_SHARE = 0.6;
 
     private final Profile profile;
     private final ClusterSource source;
@@ -271,7 +272,11 @@ public final class BenchRun {
                 }
             }
             for (final LoadSpec spec : plan.openLoops()) {
-                runLoad(phases, spec);
+                if (isOutOfReach(spec)) {
+                    progress.result("skipped %,d/s: too near to this workload's throughput, or above; set open.rates to try it".formatted(spec.ratePerSecond()));
+                } else {
+                    runLoad(phases, spec);
+                }
             }
             if (KneeSweep.isWanted(settings)) {
                 final KneeSweep sweep = new KneeSweep(settings, progress);
@@ -281,6 +286,17 @@ public final class BenchRun {
                 }
             }
         }
+    }
+
+    /** The default rates are chosen for puts. They must not fail the run of a heavier workload. */
+    private boolean isOutOfReach(final LoadSpec spec) {
+        final double throughput = loads.stream()
+                .filter(load -> load.spec().arrivals() == null)
+                .mapToDouble(load -> load.result().answeredPerSecond())
+                .max()
+                .orElse(Double.POSITIVE_INFINITY);
+        return settings.isDefault(BenchSetting.OPEN_RATES) && !settings.isDefault(BenchSetting.WORKLOAD)
+                && spec.ratePerSecond() > REACHABLE_SHARE * throughput;
     }
 
     private void runLoad(final LoadPhases phases, final LoadSpec spec) throws IOException, InterruptedException {

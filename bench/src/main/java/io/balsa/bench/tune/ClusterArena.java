@@ -125,7 +125,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         final Histogram response = (open.sent().commandsPerSecond() < REQUIRED_SHARE * ratePerSecond ? open.sustained() : open).latencies();
         return new Figures(
                 closed.sent().commandsPerSecond(),
-                response.getValueAtPercentile(50),
+                response.getValueAtPercentile(50), response.getValueAtPercentile(99),
                 response.getValueAtPercentile(TAIL),
                 open.perCommand(open.nodes().cpuNs()) / NS_PER_US);
     }

@@ -73,7 +73,7 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
         reasons.add(words(verdicts.get(0)));
         boolean better = improved;
         for (final MetricVerdict other : verdicts.subList(1, verdicts.size())) {
-            if (other.outcome() == Outcome.REGRESSED) {
+            if (other.outcome() == Outcome.REGRESSED && objective != Objective.P99) {
                 better = false;
                 reasons.add(improved ? 0 : reasons.size(), "worse on another figure: " + words(other));
             } else {

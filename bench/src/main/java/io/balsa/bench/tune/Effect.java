@@ -29,7 +29,7 @@ public record Effect(
             case THROUGHPUT -> throughput;
             case P999 -> p999;
             case CPU -> cpu;
-            case BALANCED -> objective;
+            case P99, BALANCED -> objective;
         };
     }
 }

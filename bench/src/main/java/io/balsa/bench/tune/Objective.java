@@ -23,6 +23,13 @@ public enum Objective {
             return Percent.signed(-cost);
         }
     },
+    /** The 99th percentile of the response time at a fixed rate. It serves a {@link Goal}, so it may cost throughput and processor time. */
+    P99("p99", "p99") {
+        @Override
+        double cost(final Figures figures) {
+            return Math.log((double) figures.p99Ns());
+        }
+    },
     /** The 99.9th percentile of the response time at a fixed rate. */
     P999("p99.9", "p99.9") {
         @Override

@@ -49,7 +49,7 @@ public final class TuneRun {
      * @param profiles directory of the profiles
      */
     public record TuneRequest(
-            Profile from, String name, Objective objective, double minutes, long seed, Path profiles) {}
+            Profile from, String name, Objective objective, Goal goal, double minutes, long seed, Path profiles) {}
 
     /**
      * Creates a search.
@@ -99,7 +99,7 @@ public final class TuneRun {
             out.printf(
                     "measuring the throughput of %s: about %.0f s%n",
                     from.name(), load.seconds() + ClusterArena.OVERHEAD_SECONDS);
-            final int rate = roundRate(RATE_SHARE * arena.capacity(Candidate.unchanged(from.name())));
+            final int rate = rateFor(arena.capacity(Candidate.unchanged(from.name())));
             arena.keepRate(rate);
             final double overheadSeconds = Math.max(1, silent.elapsedSeconds() - load.seconds() + load.openSeconds());
             final TunePlan plan = TunePlan.of(
@@ -134,6 +134,15 @@ public final class TuneRun {
         return keep(space, load, rate, result, reasons);
     }
 
+    private int rateFor(final double capacity) {
+        final int stated = request.goal().ratePerSecond();
+        if (stated > capacity) {
+            throw new IllegalStateException(("the profile cannot sustain the rate: rate=%,d/s, throughput=%,.0f/s; lower --rate,"
+                    + " raise closed.outstanding, or first tune with --objective throughput").formatted(stated, capacity));
+        }
+        return stated > 0 ? stated : roundRate(RATE_SHARE * capacity);
+    }
+
     /** Rounds a rate to two significant digits, to make it readable. */
     static int roundRate(final double rate) {
         final double step = Math.pow(10, Math.max(0, Math.floor(Math.log10(Math.max(1, rate))) - 1));
@@ -149,6 +158,14 @@ public final class TuneRun {
             throws IOException {
         final Candidate base = Candidate.unchanged(request.from().name());
         final Candidate winner = result.winner() == null ? base : result.winner();
+        Boolean goalMet = null;
+        if (request.goal().p99Ms() > 0) {
+            for (final Candidate candidate : result.better() ? List.of(base, winner) : List.of(base)) {
+                final Goal.Standing standing = request.goal().of(candidate.name(), directory.readTrials());
+                reasons.add(0, standing.sentence());
+                goalMet = standing.isMet();
+            }
+        }
         final Path written = result.better()
                 ? new ProfileWriter(request.profiles(), request.from().name(), space)
                         .write(request.name(), winner, circumstances(), reasons)
@@ -177,6 +194,7 @@ public final class TuneRun {
                 result.winner() == null ? null : result.winner().name(),
                 result.verdicts(),
                 result.better(),
+goalMet,
                 reasons,
                 written == null ? null : written.toString(),
                 nodes(space, base),
@@ -193,7 +211,7 @@ public final class TuneRun {
 
     /** Returns a phrase that names the command, machine, JVM and commit of the search. It fits at the end of a sentence. */
     private String circumstances() {
-        return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
+        return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` for the workload `" + request.from().settings().text(BenchSetting.WORKLOAD) + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "
                 + environment.dataDisk().fileSystem() + ", JVM "
                 + environment.jvm().version() + ", commit " + environment.commit7() + ", search `" + directory.id()

@@ -1,5 +1,6 @@
 package io.balsa.bench.tune;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.result.EnvironmentFile;
@@ -27,8 +28,12 @@ public final class TuningDirectory {
     private static final String RECORD = "tuning.json";
     private static final String TRIALS = "trials.ndjson";
     private static final Schema<TuningRecord> SEARCH =
-            new Schema<>(TuningRecord.class, "search", TuningRecord.SCHEMA_VERSION);
-    private static final Schema<TrialRecord> TRIAL = new Schema<>(TrialRecord.class, "trial", 1);
+            new Schema<>(TuningRecord.class, "search", TuningRecord.SCHEMA_VERSION, search -> search.putIfAbsent("goalMet", search.nullNode()));
+    private static final Schema<TrialRecord> TRIAL = new Schema<>(TrialRecord.class, "trial", 1, trial -> {
+        if (trial.get("figures") instanceof ObjectNode figures) {
+            figures.put("p99Ns", figures.path("p99Ns").asLong());
+        }
+    });
 
     private final Path path;
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdicts verdicts of the third step, which measures the winner again. The verdict on the objective comes first. Empty without a
  *     winner
  * @param promoted whether the winner is better than the profile; if so, it was written as a new profile
+ * @param goalMet whether the best profile meets the stated p99; null if none was stated
  * @param reasons reasons as text, starting with the decisive reason
  * @param written folder of the new profile; null if none was written
  * @param before node settings of the profile
@@ -44,7 +45,7 @@ public record TuningRecord(
         List<CandidateRecord> candidates,
         @Nullable String winner,
         List<MetricVerdict> verdicts,
-        boolean promoted,
+        boolean promoted, @Nullable Boolean goalMet,
         List<String> reasons,
         @Nullable String written,
         Nodes before,

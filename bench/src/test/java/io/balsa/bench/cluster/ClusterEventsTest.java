@@ -13,6 +13,16 @@ class ClusterEventsTest {
     private final ClusterEvents events = new ClusterEvents(10 * SECOND, false);
 
     @Test
+    void shouldKeepTheSumsOfADayInFewEvents() {
+        for (int second = 0; second <= 86_400; second += 4) {
+            events.onLook((10 + second) * SECOND, List.of(new Reports().collections(second).of(1)));
+        }
+
+        assertThat(events.events()).hasSizeBetween(250, 2_000);
+        assertThat(events.events().stream().mapToLong(ClusterEvent::count).sum()).isEqualTo(86_400);
+    }
+
+    @Test
     void shouldReportNoEventsAfterTheFirstQuery() {
         events.onLook(
                 10 * SECOND,

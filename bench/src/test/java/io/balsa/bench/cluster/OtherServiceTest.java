@@ -38,9 +38,10 @@ final class OtherServiceTest implements StateMachine {
         try (RaftNode node = RaftNode.launch(config, this);
                 RunningCluster cluster =
                         new RunningCluster(List.of(node.config().self().clientAddress()))) {
+            cluster.start();
             for (final boolean rejects : List.of(false, true)) {
                 rejectsQueries = rejects;
-                assertThatThrownBy(cluster::start)
+                assertThatThrownBy(cluster::checkStore)
                         .isInstanceOf(ClusterException.class)
                         .hasMessageContaining("does not run the key-value store");
             }

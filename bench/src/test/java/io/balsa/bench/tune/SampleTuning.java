@@ -60,7 +60,7 @@ public final class SampleTuning {
         final TuningDirectory directory = TuningDirectory.in(files);
         directory.write(SampleEnvironment.of(cpuModel, "17.0.15+6"));
         new TuneRun(
-                        new TuneRequest(from, NAME, Objective.BALANCED, MINUTES, 5, profiles),
+                        new TuneRequest(from, NAME, Objective.BALANCED, new Goal(0, 0), MINUTES, 5, profiles),
                         directory.readEnvironment(),
                         files,
                         tunings,

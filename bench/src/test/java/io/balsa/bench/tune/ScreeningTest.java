@@ -30,7 +30,7 @@ class ScreeningTest {
     }
 
     private static Figures figures(final double throughput) {
-        return new Figures(throughput, 1_000_000, 4_000_000, 50);
+        return new Figures(throughput, 1_000_000, 2_000_000, 4_000_000, 50);
     }
 
     private static Effect effect(final Screening screening, final String factor, final String level) {

@@ -77,7 +77,7 @@ final class SyntheticArena implements Arena {
                 candidate.labels(),
                 "2026-11-25T16:00:00Z",
                 10,
-                failed ? null : new Figures(throughput, (long) (tail / 4), (long) tail, cpu),
+                failed ? null : new Figures(throughput, (long) (tail / 4), (long) (tail / 2), (long) tail, cpu),
                 failed ? "rate missed: intended=10,000/s, achieved=8,000/s" : null);
     }
 }

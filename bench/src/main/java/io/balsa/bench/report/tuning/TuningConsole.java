@@ -25,7 +25,7 @@ public final class TuningConsole {
     static String standing(final TuningRecord tuning) {
         return tuning.promoted()
                 ? "better: " + tuning.winner() + "; the new profile is written to " + tuning.written()
-                        + "; to try it, run: scripts/bench --profile " + tuning.name()
+                        + "; to try it, measure with --profile " + tuning.name()
                 : "profile " + tuning.from() + " remains the best: no other settings were clearly better;"
                         + " a longer search finds smaller differences";
     }

@@ -1,0 +1,52 @@
+package io.balsa.bench.cluster;
+
+import java.nio.file.Files;
+import io.balsa.kv.KvServer;
+import java.nio.file.Path;
+import io.balsa.node.RaftNode;
+import java.util.Objects;
+import io.balsa.node.NodeConfig;
+import java.util.Properties;
+import io.balsa.bench.load.NamedClass;
+import java.io.IOException;
+import io.balsa.statemachine.StateMachine;
+import java.io.Reader;
+
+/** The program of a node that runs a user's state machine. Its arguments are {@code CLASS --config FILE}. */
+public final class ServiceNode {
+    private ServiceNode() {}
+
+    /**
+     * Creates a state machine.
+     *
+     * @throws IllegalArgumentException if the class is not usable
+     */
+    public static StateMachine machine(final String name) {
+        return NamedClass.create("service", name, StateMachine.class, "give the full name of your state machine, with its package");
+    }
+
+    /** Runs the node until it fails, or until the measuring process ends. */
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        final Long parent = Long.getLong(KvServer.PARENT_PROPERTY);
+        if (parent != null) {
+            final Thread watch = new Thread(() -> {
+                ProcessHandle.of(parent).ifPresent(process -> process.onExit().join());
+                System.exit(0);
+            }, "bench-parent-watch");
+            watch.setDaemon(true);
+            watch.start();
+        }
+        // Exit explicitly, because the state machine may have started threads.
+        try (Reader file = Files.newBufferedReader(Path.of(arguments[2]))) {
+            final Properties properties = new Properties();
+            properties.load(file);
+            final RaftNode node = RaftNode.launch(NodeConfig.fromProperties(properties), machine(arguments[0]));
+            Runtime.getRuntime().addShutdownHook(new Thread(node::close, "bench-node-shutdown"));
+            node.awaitStop();
+            System.err.println("the node stopped: " + Objects.toString(node.failure(), "on request"));
+        } catch (final RuntimeException e) {
+            System.err.println("the node cannot start: " + e);
+        }
+        System.exit(1);
+    }
+}
