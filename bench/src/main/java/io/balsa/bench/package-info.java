@@ -10,6 +10,7 @@
  *       cluster/, load/, failover/  starts three nodes, sends load, kills their leader
  *       jmh/                      benchmarks of single stages
  *     compare/                    compares two branches, a build with itself, or a build with a baseline
+ *     turns/                      lets warm clusters take turns under load
  *     tune/                       searches for the best settings on this machine
  *     profiling/                  flame graphs of processor time, allocations and waits, for one branch or two
  *     doctor/                     checks whether this machine is fit for measurements

@@ -51,8 +51,7 @@ public final class LoadComparison {
     private static final int TURN_DELAYS = 20;
     /** Shortest time for the turns of a pair of starts. Beyond it, another start tells more than further turns do. */
     private static final double PAIR_SECONDS = 30;
-    /** Stage times are sampled this many times less often than in a run, so that a node keeps those of all its turns. */
-    private static final int SPARSER_STAGES = 4;
+
 
     private final Profile profile;
     private final BenchSettings settings;
@@ -146,6 +145,9 @@ public final class LoadComparison {
             for (int round = 0; round == 0 || round % 2 == 1 || progress.elapsedSeconds() - beginSeconds < loadSeconds; round++) {
                 turns.round(arm -> Objects.requireNonNull(starts.get(arm.name())).measure(arm));
             }
+            final List<StartTurns> both = List.copyOf(starts.values());
+            both.get(0).pairWith(both.get(1));
+            both.get(1).pairWith(both.get(0));
             final double share = (warmSeconds / loads.size() + progress.elapsedSeconds() - beginSeconds) / starts.size();
             final AtomicInteger order = new AtomicInteger(directory.readForks().size());
             for (final ForkRecord start : turns.round(arm -> Objects.requireNonNull(starts.get(arm.name()))
@@ -175,7 +177,7 @@ public final class LoadComparison {
 
     private ClusterArm cluster(final LoadArm arm, final ComparisonDirectory directory, final int pair) {
         final String name = arm.build().name();
-        final NodeProfile nodes = StageSettings.applyTo(arm.cluster().nodes(), SPARSER_STAGES * settings.integer(BenchSetting.STAGES_EVERY));
+        final NodeProfile nodes = StageSettings.applyTo(arm.cluster().nodes(), settings.integer(BenchSetting.STAGES_EVERY));
         return new ClusterArm(name, arm.cluster().withNodes(nodes), List.of(), directory.path().resolve("nodes").resolve(name + "-" + (pair + 1)));
     }
 

@@ -6,6 +6,7 @@ import io.balsa.bench.turns.StartedArm;
 import io.balsa.bench.turns.Turn;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.LatencyHistogram;
+import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Starts;
 import java.io.IOException;
@@ -14,7 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.apache.commons.statistics.descriptive.Variance;
 
 /** Collects the turns of one load on one start of a cluster, and converts them to the record that {@link Starts} judges. */
 final class StartTurns {
@@ -35,6 +38,28 @@ final class StartTurns {
         turns.add(turn);
         latencies.add(turn.latencies());
         return turn;
+    }
+
+    /** Notes how much the ratios to the other start of the pair depend on single rounds. This is the jackknife. */
+    void pairWith(final StartTurns other) {
+        final int rounds = turns.size();
+        for (final LoadFigure figure : List.of(LoadFigure.P50, LoadFigure.P99, LoadFigure.PROCESSOR)) {
+            final double[] ratios = IntStream.range(0, rounds)
+                    .mapToDouble(round -> Math.log1p(without(round, figure)) - Math.log1p(other.without(round, figure)))
+                    .toArray();
+            details.put(Starts.TURN_VARIANCE + figure.figure(), (rounds - 1) * Variance.of(ratios).setBiased(true).getAsDouble());
+        }
+    }
+
+    private double without(final int round, final LoadFigure figure) {
+        final Turn turn = turns.get(round);
+        if (figure == LoadFigure.PROCESSOR) {
+            return (turns.stream().mapToDouble(Turn::cpuNs).sum() - turn.cpuNs())
+                    / Math.max(1, turns.stream().mapToLong(each -> each.sent().completed()).sum() - turn.sent().completed());
+        }
+        final Histogram others = latencies.copy();
+        others.subtract(turn.latencies());
+        return (double) others.getValueAtPercentile(figure == LoadFigure.P50 ? 50 : 99);
     }
 
     /** @param seconds this record's share of the time of its pair, with start and warm-up */

@@ -32,6 +32,8 @@ public final class Starts {
     public static final String FULL_SPEED = "fullSpeed";
     /** The detail that gives the JIT compiler's share of the processor time in the turns. */
     public static final String COMPILER = "compilerShare";
+    /** Prefix of the details that give the variance which the turns add to the pair's ratio of a figure. At a fixed rate, the rate hides it. */
+    public static final String TURN_VARIANCE = "turnVariance.";
     /** Minimum number of pairs. One pair shows nothing about the difference between starts. */
     public static final int FEWEST_PAIRS = 2;
 
@@ -95,10 +97,10 @@ public final class Starts {
         final double[] ratios = pairs.logRatios(figure);
         final int n = ratios.length;
         final double ofTurns = IntStream.range(0, n)
-                .mapToDouble(pair -> varianceByTurns(pairs.armA().get(pair), pairs.armB().get(pair)))
+                .mapToDouble(pair -> varianceByTurns(pairs.armA().get(pair), pairs.armB().get(pair), figure))
                 .average()
                 .orElseThrow();
-        final double expected = Math.pow(figure.noise(), 2) * (BETWEEN_STARTS * BETWEEN_STARTS + ofTurns);
+        final double expected = Math.pow(figure.noise() * BETWEEN_STARTS, 2) + ofTurns;
         final int degrees = KNOWN + n - 1;
         final double error = Math.sqrt((KNOWN * expected + (n - 1) * Variance.of(ratios).getAsDouble()) / degrees / n);
         final double effect = Arrays.stream(ratios).average().orElseThrow();
@@ -108,8 +110,12 @@ public final class Starts {
         return new Estimate(effect, effect - half, effect + half, confidence, p, n);
     }
 
-    /** Returns the variance that the noise of the turns adds to the ratio of a pair. */
-    private static double varianceByTurns(final ForkRecord one, final ForkRecord other) {
+    /** Returns the variance that the noise of the turns adds to the ratio of a pair. Without a recorded value, the rate's noise stands in. */
+    private static double varianceByTurns(final ForkRecord one, final ForkRecord other, final LoadFigure figure) {
+        return detail(one, TURN_VARIANCE + figure.figure()).orElseGet(() -> Math.pow(figure.noise(), 2) * varianceOfRate(one, other));
+    }
+
+    private static double varianceOfRate(final ForkRecord one, final ForkRecord other) {
         final double timeOfOne = Math.exp(LoadFigure.RATE.logOf(one));
         final double timeOfOther = Math.exp(LoadFigure.RATE.logOf(other));
         // Use each turn's rate relative to its start's rate. A logarithm would give a stalled turn more weight than it has in the total.

@@ -8,13 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Warms up the nodes and the clients of any system, until their compilers and the rate have settled. Threading: one thread. */
 final class PeerWarmup {
-    private static final double LIMIT_FACTOR = 6;
-
     private final NodeProcesses nodes;
     private final double seconds;
     private @Nullable WarmupRecord result;
 
-    /** @param seconds shortest length of the whole warm-up */
+    /** @param seconds shortest length of the first part of the warm-up; later parts find most code compiled */
     PeerWarmup(final NodeProcesses nodes, final double seconds) {
         this.nodes = nodes;
         this.seconds = seconds;
@@ -22,11 +20,9 @@ final class PeerWarmup {
 
     /**
      * Warms up the loads that can share their clients. Each slice has all of them, because the compiler works again when the load changes.
-     *
-     * @param parts how often this method is called in the trial
      */
-    void run(final List<PeerLoad> loads, final List<PeerClient> clients, final int parts) {
-        final Warmup warmup = new Warmup(seconds / parts, LIMIT_FACTOR * seconds / (result == null ? 1 : parts), nodes.useWithClient());
+    void run(final List<PeerLoad> loads, final List<PeerClient> clients) {
+        final Warmup warmup = new Warmup(result == null ? seconds : seconds / 2, 0, nodes.useWithClient());
         final List<ReusedPort> ports = LoadMeter.ports(clients);
         while (!warmup.isOver()) {
             double rates = 0;

@@ -37,7 +37,7 @@ final class StoreMeter {
         steady.stream().findFirst().ifPresent(first -> fill(setup, first));
         for (final PeerLoad load : steady) {
             try (PeerClient client = system.connect(setup, store(load), load.commandBytes())) {
-                warmup.run(List.of(load), List.of(client), steady.size());
+                warmup.run(List.of(load), List.of(client));
             }
         }
         final LoadMeter meter = new LoadMeter(nodes, output);

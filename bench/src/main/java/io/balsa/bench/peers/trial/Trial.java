@@ -129,7 +129,7 @@ public final class Trial {
                 .collect(Collectors.groupingBy(PeerLoad::commandBytes, LinkedHashMap::new, Collectors.toList()));
         for (final Map.Entry<Integer, List<PeerLoad>> size : bySize.entrySet()) {
             try (OpenClients clients = new OpenClients(system, setup, size.getKey())) {
-                warmup.run(size.getValue(), clients.all(), bySize.size());
+                warmup.run(size.getValue(), clients.all());
             }
         }
     }
