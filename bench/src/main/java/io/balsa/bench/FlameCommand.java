@@ -1,5 +1,6 @@
 package io.balsa.bench;
 
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profiling.BenchmarkProfiler;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Draws flame graphs with async-profiler. By default it profiles benchmarks,"
                     + " each in a separate JVM. Times measured here are not used for comparisons. With --load it"
-                    + " profiles the leader and one follower of a three-node cluster under load. With --tail it shows"
+                    + " profiles the leader and one follower of a cluster under load. With --tail it shows"
                     + " only what the nodes did during the slowest commits, and compares this with the whole run.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, the profiled"
                     + " program failed, or there were no samples; 64 usage error."
@@ -81,6 +82,9 @@ final class FlameCommand implements Callable<Integer> {
     @Mixin
     private WorkloadOptions workload;
 
+    @Mixin
+    private TopologyOptions topology;
+
     private FlameCommand() {}
 
     @Override
@@ -109,6 +113,7 @@ final class FlameCommand implements Callable<Integer> {
     }
 
     private int drawBenchmarks(final Path home) throws IOException, InterruptedException {
+        topology.reject("need --load or --tail");
         final List<ProfileEvent> events = options.events(ProfileEvent.CPU);
         final List<ForkPlan> plans = options.plans(home, benchmarks);
         new WantedBenchmarks(spec.commandLine()).check(plans);
@@ -137,7 +142,11 @@ final class FlameCommand implements Callable<Integer> {
     }
 
     private int drawLoad(final Path home) throws IOException, InterruptedException {
-        final Profile profile = workload.applyTo(options.profile(home));
+        final Profile profile = topology.applyTo(workload.applyTo(options.profile(home)));
+        final Topology nodes = Topology.of(profile.settings());
+        if (tail != null && !nodes.loadHosts().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--tail needs the time of each command, so this machine must send the load; remove --load-hosts");
+        }
         final List<ProfileEvent> events = options.events(ProfileEvent.CPU, ProfileEvent.WALL);
         final double seconds = options.seconds();
         final Environment environment = EnvironmentReader.read(
@@ -145,9 +154,9 @@ final class FlameCommand implements Callable<Integer> {
         final Path directory = options.directory(home, "load-" + environment.commit7());
         final String load = String.format(
                 Locale.ROOT, "%d commands outstanding for %.1f s, profile %s, workload %s", outstanding, seconds, profile.name(), profile.settings().text(BenchSetting.WORKLOAD));
-        final LoadFlames flames = new LoadFlames(environment, directory, load, tail);
+        final LoadFlames flames = new LoadFlames(environment, directory, load + ", " + nodes.describe(), tail);
         final List<Path> pages = new ArrayList<>();
-        System.out.println("starting and warming up three nodes");
+        System.out.println("starting and warming up " + nodes.describe());
         try (LoadProfiler profiler = LoadProfiler.start(
                 profile,
                 Files.createDirectories(home.resolve("results").resolve(FlameLinks.FOLDER)),

@@ -37,6 +37,9 @@ public interface BenchCluster extends AutoCloseable {
         return ProcessUse.NONE;
     }
 
+    /** Throws a {@link ClusterException} if the process of a node has ended by itself, or a host has failed. */
+    default void check() {}
+
     /** Stops the nodes that this object has started, and deletes their data. */
     @Override
     void close();

@@ -7,6 +7,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
 import io.balsa.node.Member;
 import io.balsa.node.StageFile;
+import io.balsa.node.StageSample;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,9 +91,28 @@ final class ClusterNode {
         return log;
     }
 
-    Optional<StageFile> stageTimes() {
-        final Path file = Path.of(file("/" + StageFile.NAME));
-        return Files.exists(file) ? Optional.of(StageFile.read(new FileDisk(), file)) : Optional.empty();
+    /** Copies the stage times to a temporary file, and returns them on the clock of this process. */
+    Optional<StageFile> stageTimes(final Path copy) throws IOException {
+        if (!machine.fetch(file("/" + StageFile.NAME), copy)) {
+            return Optional.empty();
+        }
+        final StageFile times = StageFile.read(new FileDisk(), copy);
+        // Delete the copy before the kernel writes it back, which would disturb the next load.
+        Files.delete(copy);
+        final long aheadNs = machine.clockAheadNs();
+        return Optional.of(new StageFile(times.nodeId(), times.every(), times.samples().stream().map(sample -> earlier(sample, aheadNs)).toList()));
+    }
+
+    private static StageSample earlier(final StageSample sample, final long byNs) {
+        return new StageSample(
+                sample.index(),
+                sample.receivedNs() - byNs,
+                sample.appendedNs() - byNs,
+                sample.sentNs() == StageSample.NEVER ? StageSample.NEVER : sample.sentNs() - byNs,
+                sample.durableNs() - byNs,
+                sample.committedNs() - byNs,
+                sample.appliedNs() - byNs,
+                sample.answeredNs() - byNs);
     }
 
     private String file(final String suffix) {

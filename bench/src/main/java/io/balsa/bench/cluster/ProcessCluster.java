@@ -3,13 +3,11 @@ package io.balsa.bench.cluster;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.machine.LocalMachine;
 import io.balsa.bench.machine.Machine;
-import io.balsa.bench.machine.SshSettings;
+import io.balsa.bench.machine.RemoteMachine;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.StatusReport;
-import io.balsa.kv.KvServer;
 import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.StageFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -17,13 +15,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -43,6 +45,7 @@ public final class ProcessCluster implements BenchCluster {
     private final LocalMachine local;
     private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
+    private final Map<String, RemoteMachine> hosts = new ConcurrentHashMap<>();
     private final Thread hook = new Thread(this::stop, "bench-cluster-shutdown");
     private ClusterKeys keys = new ClusterKeys(clusterId, null);
     private boolean closed;
@@ -66,26 +69,16 @@ public final class ProcessCluster implements BenchCluster {
         return cluster;
     }
 
-    /** Prepares three nodes of the store on this machine. */
-    public static ProcessCluster create(final Path place, final Path logs, final NodeProfile profile)
-            throws IOException {
-        return create(place, logs, profile, false);
-    }
-
-    /** Prepares three nodes of the store on this machine, with or without TLS. */
-    public static ProcessCluster create(
-            final Path place, final Path logs, final NodeProfile profile, final boolean hasTls) throws IOException {
-        return create(place, logs, new ClusterSpec(JavaProgram.of(KvServer.class), profile, hasTls, Topology.DEFAULT, new SshSettings("", "", "")));
-    }
-
     @Override
     public void start() {
         try {
             if (spec.hasTls()) {
                 keys = new ClusterKeys(clusterId, Path.of(local.folder(), "tls"));
             }
+            connect();
+            final List<Machine> machines = machines(spec.topology().hosts());
             for (int i = 0; i < spec.topology().nodes(); i++) {
-                nodes.add(new ClusterNode(i + 1, local));
+                nodes.add(new ClusterNode(i + 1, machines.get(i % machines.size())));
             }
             for (final ClusterNode node : nodes) {
                 node.configure(spec, settingsOf(node));
@@ -97,6 +90,21 @@ public final class ProcessCluster implements BenchCluster {
             throw failure(e);
         }
         awaitLeader();
+    }
+
+    private void connect() throws IOException {
+        final Topology topology = spec.topology();
+        for (final String host : Stream.concat(topology.hosts().stream(), topology.loadHosts().stream()).distinct().toList()) {
+            final RemoteMachine machine = new RemoteMachine(host, spec.ssh());
+            hosts.put(host, machine);
+            if (topology.hosts().contains(host)) {
+                machine.checkReachable();
+            }
+        }
+    }
+
+    private List<Machine> machines(final List<String> names) {
+        return names.isEmpty() ? List.of(local) : names.stream().<Machine>map(name -> Objects.requireNonNull(hosts.get(name))).toList();
     }
 
     /**
@@ -140,7 +148,7 @@ public final class ProcessCluster implements BenchCluster {
 
     /** Returns the machines that send the load to a started cluster, at least one. */
     public List<Machine> loadMachines() {
-        return List.of(local);
+        return machines(spec.topology().loadHosts());
     }
 
     /** Starts a client program, see {@link Machine#spawn}. It gets the cluster's TLS settings, and ends with the cluster. */
@@ -162,24 +170,43 @@ public final class ProcessCluster implements BenchCluster {
 
     @Override
     public Optional<StageFile> stageTimes(final int nodeId) {
-        return node(nodeId).stageTimes();
+        try {
+            return node(nodeId).stageTimes(Path.of(local.folder(), StageFile.NAME));
+        } catch (final IOException e) {
+            throw failure(e);
+        }
     }
 
     @Override
     public ProcessUse use() {
-        return local.use();
+        try {
+            ProcessUse use = local.use();
+            for (final Machine host : hosts.values()) {
+                use = use.plus(host.use());
+            }
+            return use;
+        } catch (final IOException e) {
+            throw failure(e);
+        }
     }
 
     /** Stops (SIGSTOP) or continues the nodes and the spawned clients. */
     public void pause(final boolean isPaused) throws IOException {
         local.pause(isPaused);
+        for (final Machine host : hosts.values()) {
+            host.pause(isPaused);
+        }
     }
 
-    /** @throws ClusterException if a node has stopped by itself, or a host has failed */
+    @Override
     public void check() {
         try {
             for (final ClusterNode node : nodes) {
                 node.check(logs);
+            }
+            for (final Machine host : hosts.values()) {
+                // Any call shows whether a host without nodes still answers.
+                host.parentPid();
             }
         } catch (final IOException e) {
             throw failure(e);
@@ -204,6 +231,16 @@ public final class ProcessCluster implements BenchCluster {
                 ClusterWatch.pause();
             }
         }
+    }
+
+    /** Returns the machine of a node. */
+    public Machine machine(final int nodeId) {
+        return node(nodeId).machine();
+    }
+
+    /** Returns the topology. */
+    public Topology topology() {
+        return spec.topology();
     }
 
     /** Returns the process id of a node on its machine; 0 if the node was killed. */
@@ -259,6 +296,7 @@ public final class ProcessCluster implements BenchCluster {
         closed = true;
         // A log that cannot be saved, for example from a failed host, must not keep the other nodes running.
         nodes.forEach(node -> CloseHelper.quietClose(() -> node.saveLog(logs)));
+        hosts.values().forEach(RemoteMachine::close);
         try {
             local.close();
         } catch (final IOException e) {

@@ -1,24 +1,24 @@
 package io.balsa.bench.load;
 
-import io.balsa.bench.workload.Operation;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
-import io.balsa.bench.workload.Workload;
-import io.balsa.bench.profile.BenchSettings;
-import io.balsa.client.ReplyHandler;
-import java.util.List;
-import io.balsa.client.ClientConfig;
-import io.balsa.client.ResponseStatus;
 import io.balsa.bench.profile.BenchSetting;
-import java.util.Objects;
-import org.agrona.DirectBuffer;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.workload.Operation;
+import io.balsa.bench.workload.Workload;
+import io.balsa.client.ClientConfig;
 import io.balsa.client.PipelinedClient;
-import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Arrays;
+import io.balsa.client.ReplyHandler;
+import io.balsa.client.ResponseStatus;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session.
@@ -162,6 +162,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     @Override
     public void poll(final AnswerHandler answers, final long maxWaitNs) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IllegalStateException("the load was stopped");
+        }
         handler = answers;
         if (clients.length == 1) {
             clients[0].poll(maxWaitNs);

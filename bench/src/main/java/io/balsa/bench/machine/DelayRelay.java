@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
@@ -69,7 +70,7 @@ public final class DelayRelay implements AutoCloseable {
     }
 
     private synchronized void connect(final Socket caller) {
-        final Socket callee = new Socket(java.net.Proxy.NO_PROXY);
+        final Socket callee = new Socket(Proxy.NO_PROXY);
         final List<Socket> both = List.of(caller, callee);
         sockets.addAll(both);
         try {

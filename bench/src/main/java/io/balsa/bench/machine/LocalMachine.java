@@ -5,6 +5,9 @@ import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.FreePorts;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,13 +18,15 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import one.profiler.AsyncProfilerLoader;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** The machine of this process. */
 public final class LocalMachine implements Machine {
-    private static final int FIRST_PORT = 17_400;
-    private static final int PORTS = 2_000;
+    static final int FIRST_PORT = 17_400;
+    static final int PORTS = 2_000;
+    static final int CHUNK_BYTES = 256 << 10;
     /** The start depends on the process id, so that two runs that start at the same moment do not choose the same ports. */
     private static int nextPort = FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % PORTS);
 
@@ -189,8 +194,40 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
+    public void profile(final List<String> arguments) throws IOException {
+        AsyncProfilerLoader.executeProfiler(arguments.toArray(new String[0]));
+    }
+
+    @Override
     public synchronized ProcessUse use() {
         return meter.read(processes.keySet());
+    }
+
+    // A RemoteMachine calls the next five methods by name, through its HostAgent.
+
+    long nanoTime() {
+        return System.nanoTime();
+    }
+
+    long length(final String file) throws IOException {
+        return Files.exists(Path.of(file)) ? Files.size(Path.of(file)) : -1;
+    }
+
+    byte[] read(final String file, final long offset) throws IOException {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            in.skipNBytes(offset);
+            return in.readNBytes(CHUNK_BYTES);
+        }
+    }
+
+    synchronized void adopt(final long pid) throws IOException {
+        checkOpen();
+        ProcessHandle.of(pid).ifPresent(process -> processes.put(pid, process));
+    }
+
+    void acceptOnce(final int port) throws IOException {
+        final ServerSocket listener = new ServerSocket(port, 1, InetAddress.getByName(address));
+        Daemons.start("accept-once", () -> CloseHelper.quietCloseAll(() -> listener.accept().close(), listener));
     }
 
     @Override

@@ -21,7 +21,7 @@ public interface Machine extends AutoCloseable {
     String folder();
 
     /** Returns the id of the process that starts the other processes. */
-    long parentPid();
+    long parentPid() throws IOException;
 
     /** Returns how far {@link System#nanoTime} of this machine is ahead of the caller's. */
     long clockAheadNs() throws IOException;
@@ -55,6 +55,9 @@ public interface Machine extends AutoCloseable {
 
     /** Stops (SIGSTOP) or continues all started and spawned processes. */
     void pause(boolean isPaused) throws IOException;
+
+    /** Runs the command line tool of async-profiler. */
+    void profile(List<String> arguments) throws IOException;
 
     /** Returns the processor time that all started and spawned processes have used so far. */
     ProcessUse use() throws IOException;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Draws flame graphs of nodes under load. A graph covers either the whole load, or only the times of the slowest commits. */
@@ -48,7 +49,7 @@ public final class LoadFlames {
             return List.of(FlamePage.write(
                     directory.resolve(name + ".html"), all, head(what, node, List.of(load)), node.event()));
         }
-        final CommitTimes.Tail tail = node.commits().tail(percentile);
+        final CommitTimes.Tail tail = Objects.requireNonNull(node.commits()).tail(percentile);
         final Stacks during = node.during(tail);
         final String slowest = String.format(Locale.ROOT, "commits slower than p%s", number(percentile));
         final PageHead head = head(what + ", " + slowest, node, List.of(load, describe(tail), share(during, all)));

@@ -1,41 +1,37 @@
 package io.balsa.bench.profiling;
 
-import io.balsa.bench.load.WorkloadPort;
+import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.load.ClosedLoop;
-import io.balsa.bench.load.CommandPort;
-import io.balsa.bench.load.LoadResult;
-import io.balsa.bench.load.LoadWindow;
-import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.Profile;
-import io.balsa.bench.stats.LatencyTrack;
+import io.balsa.bench.run.LoadSender;
+import io.balsa.bench.run.LoadSpec;
+import io.balsa.bench.run.LocalSender;
+import io.balsa.bench.run.SentLoad;
+import io.balsa.compare.platform.Progress;
+import io.balsa.compare.platform.Terminal;
 import io.balsa.kv.tools.NodeProfile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a load on a cluster of three processes, and attaches a profiler to its leader and to one follower.
+ * Runs a load on a cluster of processes, and attaches a profiler to its leader and to one follower.
  *
  * <p>Threading: one owner. {@link #close} or the end of this process stops the nodes.
  */
 public final class LoadProfiler implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final double NS_PER_SECOND = 1e9;
-
     private final ProcessCluster cluster;
-    private final WorkloadPort port;
+    private final LoadSender sender;
     private final int outstanding;
 
-    private LoadProfiler(
-            final ProcessCluster cluster, final WorkloadPort port, final int outstanding) {
+    private LoadProfiler(final ProcessCluster cluster, final LoadSender sender, final int outstanding) {
         this.cluster = cluster;
-        this.port = port;
+        this.sender = sender;
         this.outstanding = outstanding;
     }
 
@@ -48,22 +44,19 @@ public final class LoadProfiler implements AutoCloseable {
      * @throws IOException if a directory cannot be created
      */
     public static LoadProfiler start(final Profile profile, final Path place, final Path logs, final int outstanding)
-            throws IOException {
+            throws IOException, InterruptedException {
         final List<String> arguments = new ArrayList<>(profile.nodes().jvmArguments());
         arguments.addAll(Profiler.JVM_FLAGS);
         final ProcessCluster cluster = ProcessCluster.create(
-                place, logs, new NodeProfile(arguments, profile.nodes().nodeProperties()));
-        // After Ctrl-C, this shutdown hook stops the nodes and deletes their data. Closing the cluster twice is safe.
-        Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "bench-cluster-shutdown"));
+                place, logs, ClusterSpec.of(profile).withNodes(new NodeProfile(arguments, profile.nodes().nodeProperties())));
+        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, Warmup.of(profile.settings(), ProcessUse.NONE).plannedSeconds());
         try {
             cluster.start();
-            final WorkloadPort port = WorkloadPort.open(cluster.clientConfig(), profile.settings());
-            final LoadProfiler profiler = new LoadProfiler(cluster, port, outstanding);
-            port.awaitConnected(CONNECT_TIMEOUT);
-            port.prepare(() -> {});
-            profiler.load(port, profile.settings().seconds(BenchSetting.WARMUP_SECONDS) / 2);
-            return profiler;
-        } catch (final RuntimeException | IOException e) {
+            final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
+            sender.warmUp(cluster, profile.settings(), outstanding, progress);
+            progress.finish();
+            return new LoadProfiler(cluster, sender, outstanding);
+        } catch (final RuntimeException | IOException | InterruptedException e) {
             cluster.close();
             throw e;
         }
@@ -77,18 +70,22 @@ public final class LoadProfiler implements AutoCloseable {
      * @throws IOException if a node cannot be profiled, if the leader changes, or if the load fails
      */
     public List<NodeSamples> record(final ProfileEvent event, final double seconds, final Path directory)
-            throws IOException {
+            throws IOException, InterruptedException {
         final int leaderId = cluster.awaitLeader();
-        final CommitTimes commits = new CommitTimes(port, SystemNanoClock.INSTANCE);
-        final List<NodeSamples> nodes = List.of(
-                node("leader", leaderId, event, directory, commits),
-                node("follower", leaderId % ProcessCluster.SIZE + 1, event, directory, commits));
-        for (final NodeSamples node : nodes) {
-            Profiler.start(cluster.pid(node.nodeId()), event, node.recording());
+        final List<Integer> nodeIds = cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
+        for (final int nodeId : nodeIds) {
+            Profiler.start(cluster.machine(nodeId), cluster.pid(nodeId), event, recordingOf(nodeId));
         }
-        load(commits, seconds);
-        for (final NodeSamples node : nodes) {
-            Profiler.stop(cluster.pid(node.nodeId()), event);
+        final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
+        for (final int nodeId : nodeIds) {
+            Profiler.stop(cluster.machine(nodeId), cluster.pid(nodeId), event);
+        }
+        final List<NodeSamples> nodes = new ArrayList<>();
+        for (final int nodeId : nodeIds) {
+            final String role = nodeId == leaderId ? "leader" : "follower";
+            final Path recording = directory.resolve(role + "-" + event.word() + ".jfr");
+            cluster.machine(nodeId).fetch(recordingOf(nodeId), recording);
+            nodes.add(new NodeSamples(role, nodeId, event, recording, commits, cluster.machine(nodeId).clockAheadNs()));
         }
         final int leaderAfterwards = cluster.awaitLeader();
         if (leaderAfterwards != leaderId) {
@@ -98,35 +95,31 @@ public final class LoadProfiler implements AutoCloseable {
         return nodes;
     }
 
-    private static NodeSamples node(
-            final String role,
-            final int nodeId,
-            final ProfileEvent event,
-            final Path directory,
-            final CommitTimes commits) {
-        final Path recording = directory.resolve(role + "-" + event.word() + ".jfr");
-        return new NodeSamples(role, nodeId, event, recording, commits);
+    private String recordingOf(final int nodeId) {
+        return cluster.machine(nodeId).folder() + "/node-" + nodeId + ".jfr";
     }
 
-    private void load(final CommandPort through, final double seconds) throws IOException {
-        final LoadWindow window = LoadWindow.of(System.nanoTime(), 0, Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
-        port.begin();
-        final LatencyTrack track = new LatencyTrack(
-                "profiled",
-                window.measureFromNs(),
-                window.measuredNs(),
-                window.measuredNs(),
-                System.currentTimeMillis());
-        final LoadResult result = new ClosedLoop(through, outstanding, SystemNanoClock.INSTANCE, window, track).run();
-        final String failure = result.failure(0);
-        if (failure != null) {
-            throw new IOException("the load failed: outstanding=" + outstanding + ", cause=" + failure);
+    /** Returns the times of the commands; null if other machines sent them. */
+    private @Nullable CommitTimes load(final LoadSpec load) throws IOException, InterruptedException {
+        if (sender instanceof LocalSender local) {
+            final CommitTimes commits = new CommitTimes(local.port(), SystemNanoClock.INSTANCE);
+            check(local.sendThrough(commits, load));
+            return commits;
+        }
+        check(sender.send(load, null));
+        return null;
+    }
+
+    private void check(final SentLoad sent) throws IOException {
+        cluster.check();
+        if (sent.shortfall() != null) {
+            throw new IOException("the load failed: outstanding=" + outstanding + ", cause=" + sent.shortfall());
         }
     }
 
     @Override
     public void close() {
-        port.close();
+        sender.close();
         cluster.close();
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.bench.profiling;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The samples of a node under load.
@@ -10,9 +11,10 @@ import java.nio.file.Path;
  * @param nodeId id of the node
  * @param event sampled event
  * @param recording file with the samples
- * @param commits send and answer times of each command
+ * @param commits send and answer times of each command; null if other machines sent the load
+ * @param clockAheadNs how far the clock of the samples is ahead of the clock of the commands
  */
-public record NodeSamples(String role, int nodeId, ProfileEvent event, Path recording, CommitTimes commits) {
+public record NodeSamples(String role, int nodeId, ProfileEvent event, Path recording, @Nullable CommitTimes commits, long clockAheadNs) {
     /**
      * A stack frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to
      * end.
@@ -35,7 +37,7 @@ public record NodeSamples(String role, int nodeId, ProfileEvent event, Path reco
      * @throws IOException if the recording cannot be read
      */
     public Stacks during(final CommitTimes.Tail tail) throws IOException {
-        return ofAgents(Recording.read(recording, event, tail.intervals()::contains));
+        return ofAgents(Recording.read(recording, event, timeNs -> tail.intervals().contains(timeNs - clockAheadNs)));
     }
 
     private Stacks ofAgents(final Stacks stacks) {

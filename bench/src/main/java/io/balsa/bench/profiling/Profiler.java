@@ -1,5 +1,6 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.bench.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,22 +34,22 @@ final class Profiler {
      *
      * @throws IOException if the profiler cannot be attached, or if the kernel forbids sampling
      */
-    static void start(final long pid, final ProfileEvent event, final Path recording) throws IOException {
+    static void start(final Machine machine, final long pid, final ProfileEvent event, final String recording) throws IOException {
         final List<String> command = new ArrayList<>(List.of("start"));
         command.addAll(event.commandArguments());
-        command.addAll(List.of("-f", recording.toAbsolutePath().toString(), Long.toString(pid)));
-        run(command, pid, event);
+        command.addAll(List.of("-f", recording, Long.toString(pid)));
+        run(machine, command, pid, event);
     }
 
     /** Stops a recording and completes its file. */
-    static void stop(final long pid, final ProfileEvent event) throws IOException {
-        run(List.of("stop", Long.toString(pid)), pid, event);
+    static void stop(final Machine machine, final long pid, final ProfileEvent event) throws IOException {
+        run(machine, List.of("stop", Long.toString(pid)), pid, event);
     }
 
-    private static void run(final List<String> command, final long pid, final ProfileEvent event) throws IOException {
+    private static void run(final Machine machine, final List<String> command, final long pid, final ProfileEvent event) throws IOException {
         checkSupported();
         try {
-            AsyncProfilerLoader.executeProfiler(command.toArray(new String[0]));
+            machine.profile(command);
         } catch (final IOException e) {
             throw new IOException(
                     ProfileFailure.explain(

@@ -117,8 +117,13 @@ public final class BenchRun {
 
     private static BenchSettings possible(final BenchSettings settings, final ClusterForm form) {
         return switch (form) {
-            // Fewer than three nodes cannot elect a leader after a kill.
-            case PROCESSES -> Topology.of(settings).nodes() < 3 ? settings.with(BenchSetting.FAILOVER_KILLS, "0") : settings;
+            case PROCESSES -> {
+                final Topology topology = Topology.of(settings);
+                // Benchmarks would measure this machine, and not the hosts.
+                final BenchSettings placed = topology.hosts().isEmpty() ? settings : settings.with(BenchSetting.JMH_INCLUDE, "");
+                // Fewer than three nodes cannot elect a leader after a kill.
+                yield topology.nodes() < 3 ? placed.with(BenchSetting.FAILOVER_KILLS, "0") : placed;
+            }
             case IN_PROCESS -> settings.with(BenchSetting.FAILOVER_KILLS, "0");
             case ADDRESSES -> settings.with(BenchSetting.FAILOVER_KILLS, "0").with(BenchSetting.JMH_INCLUDE, "");
         };
@@ -221,15 +226,26 @@ public final class BenchRun {
                 if (cluster instanceof ProcessCluster processes) {
                     runFailovers(processes);
                 }
-            } catch (final IllegalStateException | ClusterException | ClientException e) {
+            } catch (final IOException | IllegalStateException | ClusterException | ClientException e) {
                 if (isEnding()) {
                     throw e;
                 }
-                problems.add(String.valueOf(e.getMessage()));
-                progress.result("FAILED: " + e.getMessage());
+                final String cause = causeOf(e, cluster);
+                problems.add(cause);
+                progress.result("FAILED: " + cause);
             } finally {
                 removeHook(hook);
             }
+        }
+    }
+
+    /** A failed node or host explains more than the request that noticed it. */
+    private static String causeOf(final Exception failure, final BenchCluster cluster) {
+        try {
+            cluster.check();
+            return failure instanceof IOException ? failure.toString() : String.valueOf(failure.getMessage());
+        } catch (final ClusterException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -261,7 +277,7 @@ public final class BenchRun {
             return;
         }
         try (LoadPhases phases = new LoadPhases(cluster, settings, directory, progress)) {
-            measured = new ClusterRecord(measured.form(), measured.nodes(), phases.warmUp(LoadSpec.warmup(settings).outstanding()));
+            measured = new ClusterRecord(measured.form(), measured.nodes(), phases.warmUp());
             for (final LoadSpec spec : plan.closedLoops()) {
                 if (RunPlan.isSingle(spec)) {
                     look("before one outstanding");
@@ -292,7 +308,7 @@ public final class BenchRun {
     private boolean isOutOfReach(final LoadSpec spec) {
         final double throughput = loads.stream()
                 .filter(load -> load.spec().arrivals() == null)
-                .mapToDouble(load -> load.result().answeredPerSecond())
+                .mapToDouble(load -> load.sent().commandsPerSecond())
                 .max()
                 .orElse(Double.POSITIVE_INFINITY);
         return settings.isDefault(BenchSetting.OPEN_RATES) && !settings.isDefault(BenchSetting.WORKLOAD)
@@ -303,15 +319,15 @@ public final class BenchRun {
         final MeasuredLoad load = phases.run(spec);
         loads.add(load);
         saveUnfinished();
-        final String failure = load.result().failure(spec.ratePerSecond());
+        final String failure = load.sent().shortfall();
         final LatencySummary response =
-                LatencySummary.of(load.result().response().total());
+                load.summary(spec.name());
         progress.result(
                 failure != null
                         ? "FAILED: " + failure
                         : "%,.0f commands/s, p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
                                 .formatted(
-                                        load.result().answeredPerSecond(),
+                                        load.sent().commandsPerSecond(),
                                         response.p50Ns() / 1e6,
                                         response.p99Ns() / 1e6,
                                         response.p999Ns() / 1e6));

@@ -1,6 +1,5 @@
 package io.balsa.bench.run;
 
-import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.KneeRecord;
@@ -86,14 +85,14 @@ final class KneeSweep {
     }
 
     private KneeRecord.Step stepOf(final MeasuredLoad load) {
-        final LoadResult result = load.result();
-        final Histogram response = result.response().total();
-        final @Nullable String failure = result.failure(load.spec().ratePerSecond());
+        final SentLoad sent = load.sent();
+        final Histogram response = sent.latencies(load.spec().name());
+        final @Nullable String failure = sent.shortfall();
         final @Nullable Long latencyNs =
                 response.getTotalCount() == 0 ? null : response.getValueAtPercentile(percentile);
         final boolean kept = failure == null && latencyNs != null && latencyNs <= objectiveNs;
         return new KneeRecord.Step(
-                load.spec().ratePerSecond(), result.answeredPerSecond(), latencyNs, kept, failure, load.hlog());
+                load.spec().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, load.hlog());
     }
 
     private String tell(final KneeRecord.Step step) {

@@ -1,11 +1,13 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.LoadRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record LoadSpec(
         String name, int outstanding, @Nullable Arrivals arrivals, double warmupSeconds, double seconds) {
+    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
+
     /** Returns the closed-loop loads that the settings define. */
     static List<LoadSpec> closedLoops(final BenchSettings settings) {
         final List<LoadSpec> specs = new ArrayList<>();
@@ -46,14 +50,9 @@ public record LoadSpec(
         return new LoadSpec(name, 0, arrivals, settings.seconds(BenchSetting.OPEN_WARMUP_SECONDS), seconds);
     }
 
-    /** Returns a closed-loop load for the warm-up. It has as many outstanding commands as the largest closed-loop load in the settings. */
-    static LoadSpec warmup(final BenchSettings settings) {
-        final int outstanding = settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream()
-                .mapToInt(Integer::intValue)
-                .max()
-                .orElse(64);
-        final double half = settings.seconds(BenchSetting.WARMUP_SECONDS) / 2;
-        return closed("warmup", outstanding, half, half);
+    /** Returns the number of outstanding commands in the warm-up: that of the largest closed loop in the settings. */
+    static int warmupOutstanding(final BenchSettings settings) {
+        return settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream().max(Integer::compare).orElse(64);
     }
 
     private static LoadSpec closed(
@@ -68,6 +67,24 @@ public record LoadSpec(
     /** Returns the commands per second of an open loop; 0 for a closed loop. */
     public int ratePerSecond() {
         return arrivals == null ? 0 : arrivals.ratePerSecond();
+    }
+
+    LoadWindow startingAt(final long startNs) {
+        return LoadWindow.of(startNs, Math.round(warmupSeconds * 1e9), Math.round(seconds * 1e9), DRAIN_NS);
+    }
+
+    /** Divides this load among generators. A small load has fewer parts than there are generators. */
+    List<LoadSpec> split(final int generators) {
+        final int whole = arrivals == null ? outstanding : arrivals.ratePerSecond();
+        final int count = Math.min(whole, generators);
+        final List<LoadSpec> parts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            final int part = whole / count + (i < whole % count ? 1 : 0);
+            parts.add(arrivals == null
+                    ? closed(name, part, warmupSeconds, seconds)
+                    : new LoadSpec(name, 0, new Arrivals(arrivals.kind(), part, arrivals.seed() + i), warmupSeconds, seconds));
+        }
+        return parts;
     }
 
     double totalSeconds() {

@@ -3,7 +3,6 @@ package io.balsa.bench.run;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.load.Arrivals;
-import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.ProcessUse;
@@ -22,25 +21,20 @@ import org.jspecify.annotations.Nullable;
  * The raw results of one load.
  *
  * @param startSeconds start of the measured part, counted from the start of the run
- * @param hiccups wake-up delays of this JVM's sleeping threads in the measured part
  * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
  *     report it
  * @param used resources that the cluster used in the measured part
  * @param processes processor time of the nodes and the load generators in the measured part
- * @param completedMeanwhile number of commands answered between the two status queries from which {@code used} is computed
  * @param events events on the nodes
  * @param stages time of the commands in each stage; null if the leader sampled too few of them
  */
 public record MeasuredLoad(
         LoadSpec spec,
-        int commandBytes,
         double startSeconds,
-        LoadResult result,
-        LatencyTrack hiccups,
+        SentLoad sent,
         Optional<Disturbance> disturbance,
         ClusterUsage used,
         ProcessUse processes,
-        long completedMeanwhile,
         List<ClusterEvent> events,
         String hlog,
         @Nullable StageRecord stages) {
@@ -57,7 +51,7 @@ public record MeasuredLoad(
         final MachineProbe nearest = probes.stream()
                 .min(Comparator.comparingDouble(probe -> Math.abs(probe.atSeconds() - middle)))
                 .orElseThrow();
-        final String failure = result.failure(spec.ratePerSecond());
+        final String failure = sent.shortfall();
         final Arrivals arrivals = spec.arrivals();
         return new LoadRecord(
                 spec.name(),
@@ -66,7 +60,7 @@ public record MeasuredLoad(
                 spec.ratePerSecond(),
                 arrivals == null ? null : arrivals.kind(),
                 arrivals != null && arrivals.kind() == Arrivals.Kind.POISSON ? arrivals.seed() : null,
-                commandBytes,
+                sent.commandBytes(),
                 spec.warmupSeconds(),
                 spec.seconds(),
                 startSeconds,
@@ -77,16 +71,21 @@ public record MeasuredLoad(
                 hlog);
     }
 
+    LatencySummary summary(final String tag) {
+        return LatencySummary.of(sent.latencies(tag));
+    }
+
     private LoadRecord.Numbers numbers(final @Nullable Long limitNs) {
-        final LatencySummary response = LatencySummary.of(result.response().total());
-        final double commands = Math.max(1, completedMeanwhile);
+        final LatencySummary response = summary(spec.name());
+        final double commands = Math.max(1, sent.commandsPerSecond() * spec.seconds());
         final Map<String, LatencySummary> operations = new LinkedHashMap<>();
-        result.response().kinds().forEach((kind, track) -> operations.put(kind, LatencySummary.of(track.total())));
+        final String prefix = LatencyTrack.kindTag(spec.name(), "");
+        sent.histograms().keySet().stream().filter(tag -> tag.startsWith(prefix)).forEach(tag -> operations.put(tag.substring(prefix.length()), summary(tag)));
         return new LoadRecord.Numbers(
-                result.answeredPerSecond(),
+                sent.commandsPerSecond(),
                 response,
-                LatencySummary.of(result.service().total()),
-                LatencySummary.of(hiccups.total()),
+                spec.arrivals() == null ? response : summary(LoadRecord.serviceTag(spec.name())),
+                summary(LoadRecord.hiccupTag(spec.name())),
                 limitNs == null ? null : response.p50Ns() / (double) limitNs,
                 limitNs == null ? null : response.p99Ns() / (double) limitNs,
                 disturbance.map(Disturbance::refusedShare).orElse(null),

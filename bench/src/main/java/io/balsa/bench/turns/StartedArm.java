@@ -4,13 +4,15 @@ import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.machine.JavaProgram;
-import io.balsa.bench.machine.Machine;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadMain;
+import io.balsa.bench.run.LoadProcesses;
 import io.balsa.bench.run.LoadSpec;
+import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.stages.StageBreakdown;
 import io.balsa.bench.stages.StagePart;
 import io.balsa.compare.environment.Environment;
@@ -35,9 +37,7 @@ public final class StartedArm {
 
     private final String name;
     private final ProcessCluster cluster;
-    private final Machine clientMachine;
-    private final LoadProcess client;
-    private final Environment.Jvm jvm;
+    private final LoadProcesses client;
     private final ClusterWatch watch;
     private final Consumer<Turn> onMeasured;
 
@@ -49,15 +49,8 @@ public final class StartedArm {
         this.onMeasured = onMeasured;
         cluster.start();
         final JavaProgram nodes = arm.cluster().program();
-        final Path log = arm.logs().resolve("client.log");
-        clientMachine = cluster.loadMachines().get(0);
-        final Process process = cluster.spawn(
-                clientMachine,
-                JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath()),
-                arm.clientFlags(),
-                log);
-        client = new LoadProcess(process, log, tick);
-        jvm = client.connect(cluster, settings, true);
+        final JavaProgram program = JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
+        client = new LoadProcesses(cluster, program, arm.clientFlags(), settings, arm.logs(), tick);
         watch = cluster.watch();
     }
 
@@ -73,7 +66,7 @@ public final class StartedArm {
 
     /** Returns the JVM of the client. */
     public Environment.Jvm jvm() {
-        return jvm;
+        return client.jvm();
     }
 
     /**
@@ -83,19 +76,16 @@ public final class StartedArm {
      * @throws IllegalStateException if a command failed or got no answer
      */
     public Turn measure(final LoadSpec load, final @Nullable RunDirectory files) throws IOException, InterruptedException {
-        final String hlog = clientMachine.folder() + "/turn.hlog";
         final ClusterUsage before = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false);
         final ProcessUse useBefore = cluster.use();
         final Optional<ProcessorTime> machineBefore = ProcessorTime.read();
         final long fromNs = System.nanoTime() + Math.round(load.warmupSeconds() * 1e9);
-        final SentLoad sent = send(load, files == null ? null : hlog);
+        final SentLoad sent = send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
         final Optional<ProcessorTime> machine = ProcessorTime.read();
         final ProcessUse use = cluster.use().since(useBefore);
         final ClusterUsage used = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
-        if (files != null) {
-            clientMachine.fetch(hlog, files.path().resolve(RunDirectory.hlog(load.name())));
-        }
         final Disturbance disturbance = machineBefore
+                .filter(earlier -> cluster.topology().hosts().isEmpty())
                 .flatMap(earlier -> machine.map(now -> Disturbance.between(earlier, now, use.cpuNs())))
                 .orElse(new Disturbance(0, 0));
         final Turn turn = new Turn(load, sent, used, use.compilerNs(), disturbance, fromNs);
@@ -103,9 +93,8 @@ public final class StartedArm {
         return turn;
     }
 
-    SentLoad send(final LoadSpec load, final @Nullable String hlog) throws IOException, InterruptedException {
-        final SentLoad sent = client.run(load, hlog);
-        cluster.check();
+    SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
+        final SentLoad sent = client.send(load, hlog);
         if (sent.failure() != null) {
             throw new IllegalStateException(load.name() + ": " + sent.failure());
         }

@@ -3,7 +3,7 @@ package io.balsa.bench.turns;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.run.LoadSpec;
-import io.balsa.compare.fork.LatencyHistogram;
+import io.balsa.bench.run.SentLoad;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
 public record Turn(LoadSpec load, SentLoad sent, ClusterUsage nodes, long compilerNs, Disturbance disturbance, long fromNs) {
     /** Returns the response times of the measured part. */
     public Histogram latencies() {
-        return LatencyHistogram.decode(sent.histogram());
+        return sent.latencies(load.name());
     }
 
     /** Divides a cost of this turn among its commands. */

@@ -5,7 +5,7 @@
  * <pre>
  *   {@link io.balsa.bench.turns.ClusterTurns}     starts the clusters, warms them up, and runs the rounds
  *     {@link io.balsa.bench.turns.StartedArm}     one start of a {@link io.balsa.bench.turns.ClusterArm}: nodes and client
- *       LoadProcess, LoadMain   the client's JVM, with the classes of the arm
+ *       run.LoadProcesses       the client's JVM, with the classes of the arm
  * </pre>
  */
 @NullMarked

@@ -1,10 +1,9 @@
-package io.balsa.bench.turns;
+package io.balsa.bench.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.result.Json;
 import java.io.BufferedReader;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread. Errors: {@link IllegalStateException} if the generator fails, ends or hangs.
  */
-public final class LoadProcess {
+final class LoadProcess {
     /** Time for connecting before a load, and for the last answers after it. */
     private static final double GRACE_SECONDS = 60;
     private static final double PREPARATION_SECONDS = 3_600;
@@ -39,7 +38,7 @@ public final class LoadProcess {
      * @param log file with the error output of the process
      * @param tick called while a method waits, to show progress
      */
-    public LoadProcess(final Process process, final Path log, final Runnable tick) {
+    LoadProcess(final Process process, final Path log, final Runnable tick) {
         this.log = log;
         this.tick = tick;
         requests = new PrintStream(process.getOutputStream(), true, UTF_8);
@@ -62,25 +61,27 @@ public final class LoadProcess {
      *
      * @param prepares whether this generator builds the initial state of the workload
      */
-    public Environment.Jvm connect(final ProcessCluster cluster, final BenchSettings settings, final boolean prepares)
+    Environment.Jvm connect(final ProcessCluster cluster, final BenchSettings settings, final boolean prepares)
             throws IOException, InterruptedException {
-        return ask(
-                new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares),
-                prepares ? PREPARATION_SECONDS : GRACE_SECONDS,
-                Environment.Jvm.class);
+        requests.println(Json.line(new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares)));
+        return await(prepares ? PREPARATION_SECONDS : GRACE_SECONDS, Environment.Jvm.class);
     }
 
     /**
-     * Runs a load.
+     * Starts a load.
      *
      * @param hlog file for the raw latencies on the generator's machine; null for none
      */
-    public SentLoad run(final LoadSpec load, final @Nullable String hlog) throws IOException, InterruptedException {
-        return ask(new LoadMain.Order(load, hlog), load.warmupSeconds() + load.seconds() + GRACE_SECONDS, SentLoad.class);
+    void start(final LoadSpec load, final @Nullable String hlog) throws IOException {
+        requests.println(Json.line(new LoadMain.Order(load, hlog)));
     }
 
-    private <T> T ask(final Object request, final double seconds, final Class<T> type) throws IOException, InterruptedException {
-        requests.println(Json.line(request));
+    /** Waits for the end of the started load. */
+    SentLoad result(final LoadSpec load) throws IOException, InterruptedException {
+        return await(load.totalSeconds() + GRACE_SECONDS, SentLoad.class);
+    }
+
+    private <T> T await(final double seconds, final Class<T> type) throws IOException, InterruptedException {
         for (long waitedMs = 0; waitedMs < 1e3 * seconds; waitedMs += TICK_MS) {
             final String line = answers.poll(TICK_MS, TimeUnit.MILLISECONDS);
             tick.run();

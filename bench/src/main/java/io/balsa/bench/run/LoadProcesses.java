@@ -1,0 +1,102 @@
+package io.balsa.bench.run;
+
+import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.machine.JavaProgram;
+import io.balsa.bench.machine.Machine;
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.stats.HistogramLog;
+import io.balsa.compare.environment.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/** One {@link LoadProcess} on each load machine of a cluster. They send equal parts of each load, and their results are added up. */
+public final class LoadProcesses implements LoadSender {
+    private final List<Machine> machines;
+    private final List<LoadProcess> generators = new ArrayList<>();
+    private final Environment.Jvm jvm;
+
+    /**
+     * Starts and connects the generators. The first one builds the initial state of the workload.
+     *
+     * @param program {@link LoadMain}, with any JDK and build
+     * @param logs directory for the error output of the generators
+     * @param tick called while a method waits, to show progress
+     */
+    public LoadProcesses(final ProcessCluster cluster, final JavaProgram program, final List<String> jvmFlags, final BenchSettings settings, final Path logs, final Runnable tick)
+            throws IOException, InterruptedException {
+        machines = cluster.loadMachines();
+        for (int i = 0; i < machines.size(); i++) {
+            final Path log = logs.resolve(i == 0 ? "client.log" : "client-" + (i + 1) + ".log");
+            generators.add(new LoadProcess(cluster.spawn(machines.get(i), program, jvmFlags, log), log, () -> {
+                tick.run();
+                cluster.check();
+            }));
+        }
+        jvm = generators.get(0).connect(cluster, settings, true);
+        for (int i = 1; i < machines.size(); i++) {
+            final String seed = Integer.toString(settings.integer(BenchSetting.WORKLOAD_SEED) ^ i);
+            generators.get(i).connect(cluster, settings.with(BenchSetting.WORKLOAD_SEED, seed), false);
+        }
+    }
+
+    /** Returns the JVM of the first generator. */
+    public Environment.Jvm jvm() {
+        return jvm;
+    }
+
+    @Override
+    public SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
+        final List<LoadSpec> parts = load.split(generators.size());
+        for (int i = 0; i < parts.size(); i++) {
+            generators.get(i).start(parts.get(i), hlog == null ? null : hlogOf(i));
+        }
+        SentLoad sum = generators.get(0).result(load);
+        for (int i = 1; i < parts.size(); i++) {
+            sum = sum.plus(generators.get(i).result(load));
+        }
+        if (hlog != null) {
+            machines.get(0).fetch(hlogOf(0), hlog);
+            final Path part = hlog.resolveSibling(hlog.getFileName() + ".part");
+            for (int i = 1; i < parts.size(); i++) {
+                machines.get(i).fetch(hlogOf(i), part);
+                addLog(hlog, part, sum.histograms().keySet());
+                Files.delete(part);
+            }
+        }
+        return sum;
+    }
+
+    private String hlogOf(final int generator) {
+        return machines.get(generator).folder() + "/load-" + generator + ".hlog";
+    }
+
+    /** Matches the intervals by their time since the start of the load, because the wall clocks of two hosts may differ. */
+    static void addLog(final Path sum, final Path part, final Set<String> tags) throws IOException {
+        final List<Histogram> all = new ArrayList<>();
+        for (final String tag : tags) {
+            final List<Histogram> own = HistogramLog.read(sum, tag);
+            final List<Histogram> others = HistogramLog.read(part, tag);
+            final long aheadMs = others.get(0).getStartTimeStamp() - own.get(0).getStartTimeStamp();
+            int index = 0;
+            for (final Histogram other : others) {
+                final long middleMs = (other.getStartTimeStamp() + other.getEndTimeStamp()) / 2 - aheadMs;
+                while (index < own.size() - 1 && own.get(index).getEndTimeStamp() <= middleMs) {
+                    index++;
+                }
+                final Histogram target = own.get(index);
+                other.setStartTimeStamp(target.getStartTimeStamp());
+                other.setEndTimeStamp(target.getEndTimeStamp());
+                target.add(other);
+            }
+            all.addAll(own);
+        }
+        HistogramLog.write(sum, all);
+    }
+}

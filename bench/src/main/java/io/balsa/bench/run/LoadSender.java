@@ -1,0 +1,75 @@
+package io.balsa.bench.run;
+
+import io.balsa.bench.cluster.BenchCluster;
+import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.machine.JavaProgram;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.compare.platform.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sends loads to one cluster, from this JVM or from others. Threading: one thread at a time. */
+public interface LoadSender extends AutoCloseable {
+    /**
+     * Connects to a started cluster, and builds the initial state of the workload. The load comes from the cluster's load hosts. If it has
+     * none, the load comes from this JVM.
+     *
+     * @param logs directory for the output of other JVMs
+     * @param tick called while this method waits, to show progress
+     */
+    static LoadSender open(final BenchCluster cluster, final BenchSettings settings, final Path logs, final Runnable tick)
+            throws IOException, InterruptedException {
+        if (cluster instanceof ProcessCluster processes && !processes.topology().loadHosts().isEmpty()) {
+            final Thread caller = Thread.currentThread();
+            return new LoadProcesses(processes, JavaProgram.of(LoadMain.class), List.of(), settings, logs, () -> {
+                if (Thread.currentThread().equals(caller)) {
+                    tick.run();
+                }
+            });
+        }
+        return LocalSender.open(cluster.clientConfig(), settings, tick);
+    }
+
+    /**
+     * Runs a load to its end.
+     *
+     * @param hlog file on this machine for the raw latencies; null for none
+     */
+    SentLoad send(LoadSpec load, @Nullable Path hlog) throws IOException, InterruptedException;
+
+    /** Returns the processor time that a cluster and this sender have used so far. */
+    default ProcessUse useWith(final BenchCluster cluster) {
+        return cluster.use();
+    }
+
+    /**
+     * Sends a closed loop until the nodes and this sender are warm, or the limit in the settings is reached.
+     *
+     * @throws IllegalStateException if commands fail
+     */
+    default WarmupRecord warmUp(final BenchCluster cluster, final BenchSettings settings, final int outstanding, final Progress progress)
+            throws IOException, InterruptedException {
+        final Warmup warmup = Warmup.of(settings, useWith(cluster));
+        progress.phase("warm-up, %,d outstanding".formatted(outstanding), warmup.plannedSeconds());
+        while (!warmup.isOver()) {
+            final SentLoad sent = send(new LoadSpec("warmup", outstanding, null, 0, warmup.sliceSeconds()), null);
+            cluster.check();
+            if (sent.failure() != null) {
+                throw new IllegalStateException("the warm-up failed: " + sent.failure());
+            }
+            warmup.onSlice(sent.commandsPerSecond(), useWith(cluster));
+            progress.tick();
+        }
+        progress.result(warmup.result().describe());
+        return warmup.result();
+    }
+
+    /** Disconnects the clients in this JVM. Other JVMs end with their cluster. */
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,43 @@
+package io.balsa.bench.run;
+
+import io.balsa.bench.stats.HistogramLog;
+import io.balsa.compare.fork.LatencyHistogram;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link LoadSender} reports about a load.
+ *
+ * @param commandsPerSecond rate of the measured part
+ * @param completed answered commands, including those outside the measured part
+ * @param cpuNs processor time that the client used for the completed commands
+ * @param commandBytes mean size of a command
+ * @param histograms encoded latencies of the measured part, by their tags in the histogram log
+ * @param failure which commands failed or got no answer; null for none
+ * @param shortfall the same, or that the load missed its rate; one stall can cause that in a short load
+ */
+public record SentLoad(
+        double commandsPerSecond, long completed, long cpuNs, int commandBytes, Map<String, String> histograms, @Nullable String failure, @Nullable String shortfall) {
+    /** Returns the latencies with a tag. The response times have the name of the load as their tag. */
+    public Histogram latencies(final String tag) {
+        return LatencyHistogram.decode(Objects.requireNonNull(histograms.get(tag), tag));
+    }
+
+    /** Adds the part of the same load that another generator has sent. */
+    SentLoad plus(final SentLoad other) {
+        final Map<String, String> sums = new LinkedHashMap<>(histograms);
+        sums.replaceAll((tag, own) -> LatencyHistogram.encode(HistogramLog.sum(List.of(latencies(tag), other.latencies(tag)))));
+        return new SentLoad(
+                commandsPerSecond + other.commandsPerSecond,
+                completed + other.completed,
+                cpuNs + other.cpuNs,
+                commandBytes,
+                sums,
+                failure != null ? failure : other.failure,
+                shortfall != null ? shortfall : other.shortfall);
+    }
+}
