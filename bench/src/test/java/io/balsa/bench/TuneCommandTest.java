@@ -48,10 +48,19 @@ class TuneCommandTest {
     }
 
     @Test
+    void shouldRefuseAGoalThatIsIncompleteOrImpossible() {
+        assertThat(tune("--p99", "3")).isEqualTo(Main.EXIT_USAGE);
+        assertThat(tune("--rate", "0")).isEqualTo(Main.EXIT_USAGE);
+        assertThat(tune("--rate", "10", "--p99", "0")).isEqualTo(Main.EXIT_USAGE);
+
+        assertThat(said.toString()).contains("together with --rate", "--rate: found=0", "--p99: found=0.0");
+    }
+
+    @Test
     void shouldListTheObjectivesWhenOneIsUnknown() {
         assertThat(tune("--objective", "speed")).isEqualTo(Main.EXIT_USAGE);
 
-        assertThat(said.toString()).contains("found=speed", "throughput, p99.9, cpu, balanced");
+        assertThat(said.toString()).contains("found=speed", "throughput, p99, p99.9, cpu, balanced");
     }
 
     @Test

@@ -40,12 +40,13 @@ final class StageTables {
 
     /**
      * Returns the time outside the leader. This time is the client's mean latency minus the mean time on the leader. So the
-     * time outside is known only for all commands together, and not for a group such as the slowest 1%.
+     * time outside is known only for all commands together, and not for a group such as the slowest 1%. It is unknown for a mixed
+     * workload, because the leader samples no queries.
      */
     private static String outside(final RunRecord run, final StageRecord stages) {
         for (final LoadRecord load : run.loads()) {
             final LoadRecord.Numbers numbers = load.numbers();
-            if (numbers != null && load.name().equals(stages.load())) {
+            if (numbers != null && numbers.operations().isEmpty() && load.name().equals(stages.load())) {
                 return Format.ms(
                         Math.round(numbers.service().meanNs() - stages.total().meanNs()));
             }

@@ -1,5 +1,6 @@
 package io.balsa.bench.tune;
 
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -211,10 +212,10 @@ goalMet,
 
     /** Returns a phrase that names the command, machine, JVM and commit of the search. It fits at the end of a sentence. */
     private String circumstances() {
-        return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` for the workload `" + request.from().settings().text(BenchSetting.WORKLOAD) + "` on "
+        return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "
                 + environment.dataDisk().fileSystem() + ", JVM "
                 + environment.jvm().version() + ", commit " + environment.commit7() + ", search `" + directory.id()
-                + "`";
+                + "`" + Workloads.suffix(request.from().settings().values());
     }
 }
