@@ -77,6 +77,9 @@ final class AaCommand implements Callable<Integer> {
     @Mixin
     private CompareOptions options;
 
+    @Option(names = "--load", description = LoadOptions.DESCRIPTION)
+    private boolean comparesClusters;
+
     @Mixin
     private LoadOptions load;
 
@@ -85,7 +88,8 @@ final class AaCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
-        if (load.isOn()) {
+        load.rejectOthers(comparesClusters);
+        if (comparesClusters) {
             return compareClusters(home);
         }
         final BenchSettings settings = options.settings(home);

@@ -63,6 +63,9 @@ final class AbCommand implements Callable<Integer> {
     @Mixin
     private CompareOptions options;
 
+    @Option(names = "--load", description = LoadOptions.DESCRIPTION)
+    private boolean comparesClusters;
+
     @Mixin
     private LoadOptions load;
 
@@ -80,7 +83,8 @@ final class AbCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
-        if (load.isOn()) {
+        load.rejectOthers(comparesClusters);
+        if (comparesClusters) {
             return compareClusters(home);
         }
         final BenchSettings settings = options.settings(home);
@@ -92,7 +96,7 @@ final class AbCommand implements Callable<Integer> {
 
     private int compareClusters(final Path home) throws IOException, InterruptedException {
         final Profile profile = load.checked(options.profile(home));
-        final Profile other = profileB == null ? profile : options.load(home, profileB);
+        final Profile other = profileB == null ? profile : load.applyTo(options.load(home, profileB));
         final String javaA = load.javaOf(jdkA);
         final String javaB = load.javaOf(jdkB);
         final Path comparisons = Files.createDirectories(options.comparisons(home));

@@ -37,10 +37,6 @@ final class CompareOptions {
                     + " at the end to compare percentiles too. This option may be given more than once.")
     private @Nullable List<String> benchmarks;
 
-    @Option(names = "--loads", paramLabel = "LIST", description = "The loads for clusters, such as closed-16,open-5000: 16 outstanding"
-            + " commands, and 5,000 commands per second. Default: the profile's turns.loads, normally closed-256.")
-    private @Nullable String loads;
-
     @Option(
             names = "--minutes",
             paramLabel = "M",
@@ -64,9 +60,6 @@ final class CompareOptions {
     /** Returns the profile's settings, overridden by the options of the command line. */
     BenchSettings settings(final Path home) {
         BenchSettings settings = load(home, profile).settings();
-        if (loads != null) {
-            settings = with(settings, "--loads", BenchSetting.TURNS_LOADS, loads);
-        }
         if (minutes != null) {
             settings = with(settings, "--minutes", BenchSetting.COMPARE_MINUTES, minutes.toString());
         }

@@ -3,6 +3,7 @@ package io.balsa.bench;
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.platform.Git;
@@ -49,6 +50,9 @@ final class GateCommand implements Callable<Integer> {
     @Mixin
     private CompareOptions options;
 
+    @Mixin
+    private LoadOptions loads;
+
     private GateCommand() {}
 
     @Override
@@ -60,7 +64,8 @@ final class GateCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "no such branch or commit: " + base + "; git branch -a lists all branches");
         }
-        final BenchSettings settings = options.settings(home);
+        final Profile profile = loads.applyTo(options.profile(home));
+        final BenchSettings settings = profile.settings();
         options.checkBenchmarks(settings);
         Suite.keep(home);
         System.out.println("1 of 4: counters");
@@ -71,18 +76,18 @@ final class GateCommand implements Callable<Integer> {
         final int time = time(home, settings);
         System.out.println("4 of 4: clusters under load");
         final boolean hasLoads = LoadComparison.isWanted(settings);
-        final int load = hasLoads ? load(home) : 0;
+        final int load = hasLoads ? load(home, profile) : 0;
         System.out.println("gate: counters " + (counters == Main.EXIT_REGRESSION ? "CHANGED" : word(counters))
                 + ", allocation " + word(allocation) + ", time " + word(time) + (hasLoads ? ", load " + word(load) : ""));
         return IntStream.of(counters, allocation, time, load).reduce(0, ComparisonOutcome::worse);
     }
 
-    private int load(final Path home) throws InterruptedException {
+    private int load(final Path home, final Profile profile) throws InterruptedException {
         final Path comparisons = options.comparisons(home);
         try {
             final Suite suite = Suite.find(home, comparisons);
             final Arm earlier = new ArmBuilder(suite, System.out::println).build("A", base);
-            return ComparisonOutcome.ofClusters(suite, options.profile(home), earlier, comparisons, resumes);
+            return ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons, resumes);
         } catch (final IOException e) {
             System.err.println("clusters not compared: " + Main.reason(e));
             return Main.EXIT_INVALID;

@@ -1,37 +1,62 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.LoadComparison;
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that compare whole clusters instead of benchmarks. */
+/** The options for a comparison of whole clusters. */
 final class LoadOptions {
+    static final String DESCRIPTION = "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
+            + " The verdicts cover rate, p50, p99 and processor time. The default margin is the profile's turns.margin, normally 10.";
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--load", description = "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
-            + " The verdicts cover rate, p50, p99 and processor time. The default margin is the profile's turns.margin, normally 10.")
-    private boolean isOn;
+    @Option(names = "--loads", paramLabel = "LIST", description = "The loads for clusters, such as closed-16,open-5000: 16 outstanding"
+            + " commands, and 5,000 commands per second. Default: the profile's turns.loads, normally closed-256.")
+    private @Nullable String loads;
 
-    /** Returns whether clusters are compared, and rejects the options of the other kind of comparison. */
-    boolean isOn() {
-        for (final String option : isOn ? List.of("--benchmark", "--flames", "--curve") : List.of("--loads", "--profile-b", "--jdk-a", "--jdk-b")) {
+    @Mixin
+    private WorkloadOptions workload;
+
+    @Mixin
+    private TopologyOptions topology;
+
+    /** Rejects the options of the other kind of comparison. */
+    void rejectOthers(final boolean isOn) {
+        for (final String option : isOn ? List.of("--benchmark", "--flames", "--curve") : List.of("--loads", "--profile-b", "--jdk-a", "--jdk-b", "--workload", "--clients", "--service")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");
             }
         }
-        return isOn;
+        if (!isOn) {
+            topology.reject("need --load");
+        }
     }
 
-    /** Returns the profile, if it names a load. */
-    Profile checked(final Profile profile) {
+    /** Returns a profile with these options. */
+    Profile applyTo(final Profile profile) {
+        try {
+            final BenchSettings settings = loads == null ? profile.settings() : profile.settings().with(BenchSetting.TURNS_LOADS, loads);
+            return topology.applyTo(workload.applyTo(new Profile(profile.name(), settings, profile.nodes())));
+        } catch (final IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--loads: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns a profile with these options, if it then names a load. */
+    Profile checked(final Profile given) {
+        final Profile profile = applyTo(given);
         if (!LoadComparison.isWanted(profile.settings())) {
             throw new ParameterException(spec.commandLine(), "no load to compare; name one, such as --loads closed-256");
         }

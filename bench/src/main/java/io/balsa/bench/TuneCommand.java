@@ -1,14 +1,12 @@
 package io.balsa.bench;
 
-import io.balsa.bench.tune.Goal;
-import java.util.Objects;
-import picocli.CommandLine.Mixin;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.report.tuning.TuningConsole;
 import io.balsa.bench.report.tuning.TuningPage;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.tune.Goal;
 import io.balsa.bench.tune.Objective;
 import io.balsa.bench.tune.TuneRun;
 import io.balsa.bench.tune.TuneRun.TuneRequest;
@@ -22,9 +20,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -84,6 +84,9 @@ final class TuneCommand implements Callable<Integer> {
 
     @Mixin
     private WorkloadOptions workload;
+
+    @Mixin
+    private TopologyOptions topology;
 
     @Option(
             names = "--from",
@@ -182,7 +185,7 @@ final class TuneCommand implements Callable<Integer> {
                     + "; choose another name, or use --force to let a better profile replace it");
         }
         try {
-            final Profile profile = workload.applyTo(new ProfileCatalog(place).load(from));
+            final Profile profile = topology.applyTo(workload.applyTo(new ProfileCatalog(place).load(from)));
             final long drawn = seed == null ? System.nanoTime() >>> 8 & 0xFFFF_FFFFL : seed;
             return new TuneRequest(profile, name, wanted, goal, minutes, drawn, place);
         } catch (final ProfileException e) {

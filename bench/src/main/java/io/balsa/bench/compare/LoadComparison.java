@@ -1,6 +1,8 @@
 package io.balsa.bench.compare;
 
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -53,7 +55,9 @@ public final class LoadComparison {
     private static final double PAIR_SECONDS = 30;
 
 
-    private final Profile profile;
+    /** The profile, the workload and the topology. The history compares only loads that agree in these. */
+    private final String setup;
+
     private final BenchSettings settings;
     private final Environment environment;
     private final Path comparisons;
@@ -68,8 +72,9 @@ public final class LoadComparison {
      * @param dataPlace directory for the nodes' data
      */
     public LoadComparison(final Profile profile, final Environment environment, final Path comparisons, final Path dataPlace) {
-        this.profile = profile;
         settings = profile.settings();
+        final Topology topology = Topology.of(settings);
+        setup = profile.name() + Workloads.suffix(settings.values()) + (topology.equals(Topology.DEFAULT) ? "" : ", " + topology.describe());
         this.environment = environment;
         this.comparisons = comparisons;
         this.dataPlace = dataPlace;
@@ -134,7 +139,8 @@ public final class LoadComparison {
         final double warmSeconds = progress.elapsedSeconds() - fromSeconds;
         final double leftSeconds = seconds - progress.elapsedSeconds();
         final int further = Math.max(Starts.FEWEST_PAIRS - pair - 1, furtherPairs(leftSeconds, warmSeconds));
-        final double loadSeconds = Math.max(0, leftSeconds - further * warmSeconds) / (further + 1) / loads.size();
+        // Even if the time is over, a pair gets enough turns. Otherwise its noise would spoil the other pairs.
+        final double loadSeconds = Math.max(Math.min(PAIR_SECONDS, warmSeconds / 4), (leftSeconds - further * warmSeconds) / (further + 1)) / loads.size();
         for (final LoadSpec load : loads) {
             final double beginSeconds = progress.elapsedSeconds();
             progress.phase("pair %d of %d: turns of %s".formatted(pair + 1, pair + 1 + further, load.name()),
@@ -151,7 +157,7 @@ public final class LoadComparison {
             final double share = (warmSeconds / loads.size() + progress.elapsedSeconds() - beginSeconds) / starts.size();
             final AtomicInteger order = new AtomicInteger(directory.readForks().size());
             for (final ForkRecord start : turns.round(arm -> Objects.requireNonNull(starts.get(arm.name()))
-                    .toRecord(arm, profile.name(), pair, order.getAndIncrement(), share)).values()) {
+                    .toRecord(arm, setup, pair, order.getAndIncrement(), share)).values()) {
                 ForkFile.append(directory.forksFile(), start);
             }
         }

@@ -103,7 +103,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         final List<ClusterArm> arms = new ArrayList<>();
         candidates.forEach(candidate -> arms.add(arm("%04d".formatted(order + arms.size() + 1), candidate)));
         turns.start(arms);
-        turns.warmUp(List.of(load.closed("warmup")));
+        turns.warmUp(List.of(load.closed("warmup"), load.open("warmup", ratePerSecond)));
         final Map<String, Turn> closed = turns.round(arm -> arm.measure(load.closed(arm.name() + "-closed"), files).sustained());
         final Map<String, Figures> figures = turns.round(arm -> figures(
                 Objects.requireNonNull(closed.get(arm.name())), arm.measure(load.open(arm.name() + "-open", ratePerSecond), files)));

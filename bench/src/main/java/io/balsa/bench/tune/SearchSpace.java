@@ -1,6 +1,6 @@
 package io.balsa.bench.tune;
 
-import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.cluster.Topology;
 import io.balsa.kv.tools.NodeProfile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public final class SearchSpace {
     /** Cores needed if every busy thread spins: two per node (duty cycle and sync thread), and two for the load generator. */
-    private static final int CORES_TO_SPIN = 2 * ProcessCluster.SIZE + 2;
+    private static final int CORES_TO_SPIN = 2 * Topology.DEFAULT.nodes() + 2;
 
     private static final String COLLECTOR = "-XX:[+-]Use\\w+GC";
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";

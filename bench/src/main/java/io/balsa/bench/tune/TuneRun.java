@@ -1,7 +1,8 @@
 package io.balsa.bench.tune;
 
-import io.balsa.bench.load.Workloads;
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.Topology;
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
@@ -87,7 +88,9 @@ public final class TuneRun {
     public TuningRecord execute() throws IOException, InterruptedException {
         directory.write(environment);
         final Profile from = request.from();
-        final SearchSpace space = SearchSpace.of(from.nodes(), environment.cores());
+        final Topology topology = Topology.of(from.settings());
+        // The search space counts the cores for three nodes. Each further node needs two of them.
+        final SearchSpace space = SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
         final TrialLoad load = TrialLoad.of(
                 request.minutes(),
                 from.settings().integers(BenchSetting.CLOSED_OUTSTANDING).stream()
@@ -132,6 +135,10 @@ public final class TuneRun {
         progress.finish();
         final List<String> reasons = new ArrayList<>(result.reasons());
         reasons.addAll(arena.remarks());
+        final Topology topology = Topology.of(request.from().settings());
+        if (!topology.equals(Topology.DEFAULT)) {
+            reasons.add("measured with " + topology.describe());
+        }
         return keep(space, load, rate, result, reasons);
     }
 

@@ -11,6 +11,7 @@ import io.balsa.bench.run.LoadSpec;
 import io.balsa.client.ClientException;
 import io.balsa.compare.fork.FairOrder;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.report.Format;
 import io.balsa.kv.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. After Ctrl-C, each cluster ends its own processes.
  */
 public final class ClusterTurns implements AutoCloseable {
+    private static final double NOTABLE_COMPILER_SHARE = 0.1;
+
     private final BenchSettings settings;
     private final Path dataPlace;
     private final Progress progress;
@@ -41,6 +44,8 @@ public final class ClusterTurns implements AutoCloseable {
     private final List<WarmupRecord> warmups = new ArrayList<>();
     private FairOrder<StartedArm> order = new FairOrder<>(random);
     private @Nullable StartedArm running;
+    private boolean isWarming;
+    private ProcessUse measured = ProcessUse.NONE;
     private BiConsumer<String, RuntimeException> onFailure = (arm, cause) -> {
         throw new IllegalStateException("cluster " + arm + ": " + cause.getMessage(), cause);
     };
@@ -77,7 +82,7 @@ public final class ClusterTurns implements AutoCloseable {
             switchTo(null);
             final ProcessCluster cluster = ProcessCluster.create(dataPlace, Files.createDirectories(arm.logs()), arm.cluster());
             try {
-                running = new StartedArm(arm, cluster, settings, progress::tick, turn -> disturbances.add(turn.disturbance()));
+                running = new StartedArm(arm, cluster, settings, progress::tick, this::onTurn);
                 arms.add(running);
             } catch (final IllegalStateException | ClusterException | ClientException e) {
                 onFailure.accept(arm.name(), e);
@@ -91,7 +96,8 @@ public final class ClusterTurns implements AutoCloseable {
 
     /**
      * Sends loads in turns until every arm has settled or has reached the limit. An arm that settles early continues, so that all arms
-     * are equally old afterwards. Each turn has all loads, because the compiler works again when the load changes.
+     * are equally old afterwards. The compiler works again when code takes a new path. So each turn has all loads, and runs like a measured one,
+     * with its unmeasured start and its queries to the nodes.
      *
      * @param loads the loads that will be measured; their lengths are ignored
      * @return the warm-up of each arm, by name
@@ -100,13 +106,14 @@ public final class ClusterTurns implements AutoCloseable {
         progress.phase("warm up until compiler and rate have settled", arms.size() * warmupSeconds(settings));
         final Map<StartedArm, Warmup> states = new HashMap<>();
         final Map<String, WarmupRecord> over = new TreeMap<>();
+        isWarming = true;
         while (!arms.stream().allMatch(arm -> over.containsKey(arm.name()))) {
             round(arm -> {
                 final Warmup warmup = states.computeIfAbsent(arm, first -> Warmup.of(settings, first.cluster().use()));
                 double rates = 0;
                 for (final LoadSpec load : loads) {
                     final double seconds = warmup.sliceSeconds() / loads.size();
-                    rates += arm.send(new LoadSpec("warmup", load.outstanding(), load.arrivals(), 0, seconds), null).commandsPerSecond();
+                    rates += arm.measure(new LoadSpec("warmup", load.outstanding(), load.arrivals(), seconds / 5, seconds * 4 / 5), null).sent().commandsPerSecond();
                 }
                 warmup.onSlice(rates, arm.cluster().use());
                 if (warmup.isOver()) {
@@ -115,6 +122,7 @@ public final class ClusterTurns implements AutoCloseable {
                 return warmup;
             });
         }
+        isWarming = false;
         over.forEach((name, warmup) -> progress.result(name + ": " + warmup.describe()));
         warmups.addAll(over.values());
         order = new FairOrder<>(random);
@@ -143,6 +151,13 @@ public final class ClusterTurns implements AutoCloseable {
         return results;
     }
 
+    private void onTurn(final Turn turn) {
+        if (!isWarming) {
+            disturbances.add(turn.disturbance());
+            measured = measured.plus(new ProcessUse(turn.cpuNs(), turn.compilerNs()));
+        }
+    }
+
     private void switchTo(final @Nullable StartedArm next) throws IOException {
         if (running != null) {
             running.cluster().pause(true);
@@ -160,6 +175,10 @@ public final class ClusterTurns implements AutoCloseable {
         final List<String> cold = warmups.stream().flatMap(warmup -> Stream.ofNullable(warmup.remark())).toList();
         if (!cold.isEmpty()) {
             remarks.add(cold.size() + " of " + warmups.size() + " clusters were not warm: " + cold.get(0));
+        }
+        final Double share = measured.compilerShare();
+        if (share != null && share > NOTABLE_COMPILER_SHARE) {
+            remarks.add("the compiler used " + Format.share(share) + " of the processor time in the measured turns");
         }
         return remarks;
     }

@@ -11,6 +11,8 @@ import io.balsa.bench.load.Pacer;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.ProcessorTime;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.bench.stats.LatencyTrack;
@@ -26,10 +28,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
-/** Runs one load on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
+/** Warms up and runs loads on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
 final class LoadMeter {
     private static final double NS_PER_SECOND = 1e9;
     private static final double NS_PER_US = 1e3;
@@ -37,24 +41,53 @@ final class LoadMeter {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeProcesses nodes;
-    private final Path output;
+    private final TrialPlan plan;
+    private @Nullable WarmupRecord warmedUp;
 
-    /**
-     * Creates a meter.
-     *
-     * @param output folder for raw latencies
-     */
-    LoadMeter(final NodeProcesses nodes, final Path output) {
+    LoadMeter(final NodeProcesses nodes, final TrialPlan plan) {
         this.nodes = nodes;
-        this.output = output;
+        this.plan = plan;
     }
 
     /** The number of answered commands and the processor times, at one moment. */
     private record Reading(long completed, long nodesNs, long clientNs, ProcessUse all, Optional<ProcessorTime> machine) {}
 
+    /**
+     * Runs loads until the compilers and the rate have settled, and then measures each load that kills no node. The compiler works again
+     * when the load changes or a client connects. So each slice of the warm-up has all loads, and the measurement keeps the clients.
+     *
+     * @throws IOException if the latencies cannot be written
+     */
+    void run(final List<PeerLoad> loads, final List<PeerClient> clients, final Consumer<LoadFigures> results)
+            throws IOException, InterruptedException {
+        final List<ReusedPort> ports = ports(clients);
+        final Warmup warmup = new Warmup(plan.firstWarmupSeconds() / (warmedUp == null ? 1 : 2), 0, nodes.useWithClient());
+        while (!warmup.isOver()) {
+            final double rates = loads.stream().mapToDouble(load -> send(load, ports, warmup.sliceSeconds() / loads.size())).sum();
+            warmup.onSlice(rates, nodes.useWithClient());
+        }
+        if (warmedUp == null || warmup.result().remark() != null) {
+            warmedUp = warmup.result();
+        }
+        for (final PeerLoad load : loads) {
+            if (!load.kills()) {
+                results.accept(measure(load, ports));
+            }
+        }
+    }
+
+    /** Returns the first warm-up, which began with cold code, or a later one that did not settle; null if none has run. */
+    @Nullable WarmupRecord warmup() {
+        return warmedUp;
+    }
+
+    private static LoadWindow window(final double leadSeconds, final double seconds) {
+        return LoadWindow.of(System.nanoTime(), Math.round(leadSeconds * NS_PER_SECOND), Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
+    }
+
     /** Runs a load without recording it, and returns its rate. */
-    static double send(final PeerLoad load, final List<ReusedPort> ports, final double seconds) {
-        final LoadWindow window = LoadWindow.of(System.nanoTime(), 0, Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
+    private static double send(final PeerLoad load, final List<ReusedPort> ports, final double seconds) {
+        final LoadWindow window = window(seconds / 5, seconds * 4 / 5);
         final List<Pacer> pacers = new ArrayList<>();
         try {
             return generator(load, ports, window, pacers).run().answeredPerSecond();
@@ -63,36 +96,18 @@ final class LoadMeter {
         }
     }
 
-    /**
-     * Runs a load and measures it.
-     *
-     * @param clients the clients that share the load
-     * @param name name of the file for the load's latencies
-     * @throws IOException if that file cannot be written
-     * @throws InterruptedException if the thread is interrupted
-     */
-    LoadFigures run(
-            final PeerLoad load,
-            final List<PeerClient> clients,
-            final double warmupSeconds,
-            final double seconds,
-            final String name)
-            throws IOException, InterruptedException {
-        final LoadWindow window = LoadWindow.of(
-                System.nanoTime(),
-                Math.round(warmupSeconds * NS_PER_SECOND),
-                Math.round(seconds * NS_PER_SECOND),
-                DRAIN_NS);
+    private LoadFigures measure(final PeerLoad load, final List<ReusedPort> ports) throws IOException, InterruptedException {
+        final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
         try {
-            final LoadGenerator generator = generator(load, ports(clients), window, pacers);
+            final LoadGenerator generator = generator(load, ports, window, pacers);
             final Future<LoadResult> result = thread.submit((Callable<LoadResult>) generator::run);
             await(result, window.measureFromNs());
             final Reading before = read(generator);
             await(result, window.endNs());
             final Reading after = read(generator);
-            return figures(load, result.get(), before, after, name);
+            return figures(load, result.get(), before, after, plan.key() + "-" + load.key());
         } catch (final ExecutionException e) {
             throw new IllegalStateException("the load failed: load=" + load.key() + ", cause=" + e.getCause(), e);
         } finally {
@@ -131,7 +146,7 @@ final class LoadMeter {
      * Returns one {@code CommandPort} for each thread of the load. The number of threads is limited to the number of processors, because
      * each thread may poll all the time.
      */
-    static List<ReusedPort> ports(final List<PeerClient> clients) {
+    private static List<ReusedPort> ports(final List<PeerClient> clients) {
         final int threads = Math.min(clients.size(), Runtime.getRuntime().availableProcessors());
         final List<ReusedPort> ports = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
@@ -174,7 +189,7 @@ final class LoadMeter {
             final PeerLoad load, final LoadResult result, final Reading before, final Reading after, final String name)
             throws IOException {
         final String hlog = "hlog/" + name + ".hlog";
-        HistogramLog.write(output.resolve(hlog), result.response().intervals());
+        HistogramLog.write(Path.of(plan.output(), hlog), result.response().intervals());
         final Histogram latencies = result.response().total();
         final double commands = Math.max(1, after.completed - before.completed);
         final long nodesNs = after.nodesNs - before.nodesNs;

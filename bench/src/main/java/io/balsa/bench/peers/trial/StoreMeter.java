@@ -31,20 +31,13 @@ final class StoreMeter {
      * @throws IOException if a node cannot be started, or a file cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
-    void run(final PeerSetup setup, final PeerWarmup warmup, final Consumer<LoadFigures> results) throws IOException, InterruptedException {
+    void run(final PeerSetup setup, final LoadMeter meter, final Consumer<LoadFigures> results) throws IOException, InterruptedException {
         final List<PeerLoad> steady =
                 plan.loads().stream().filter(load -> !load.kills()).toList();
         steady.stream().findFirst().ifPresent(first -> fill(setup, first));
         for (final PeerLoad load : steady) {
             try (PeerClient client = system.connect(setup, store(load), load.commandBytes())) {
-                warmup.run(List.of(load), List.of(client));
-            }
-        }
-        final LoadMeter meter = new LoadMeter(nodes, output);
-        for (final PeerLoad load : steady) {
-            try (PeerClient client = system.connect(setup, store(load), load.commandBytes())) {
-                results.accept(meter.run(
-                        load, List.of(client), plan.warmupSeconds(), plan.seconds(), plan.key() + "-" + load.key()));
+                meter.run(List.of(load), List.of(client), results);
             }
         }
         for (final PeerLoad load : plan.loads()) {

@@ -9,12 +9,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Main class of the process of one trial. It prints one line for each load. */
@@ -26,12 +23,12 @@ public final class Trial {
     private final PrintStream out;
     private final List<LoadFigures> loads = new ArrayList<>();
     private final NodeProcesses nodes = new NodeProcesses();
-    private final PeerWarmup warmup;
+    private final LoadMeter meter;
 
     private Trial(final TrialPlan plan, final PrintStream out) {
         this.plan = plan;
         this.out = out;
-        warmup = new PeerWarmup(nodes, plan.firstWarmupSeconds());
+        meter = new LoadMeter(nodes, plan);
     }
 
     /**
@@ -66,7 +63,7 @@ public final class Trial {
             return new PeerTrial(plan.system(), plan.system(), plan.round(), e.getMessage(), List.of(), null);
         }
         final Trial trial = new Trial(plan, out);
-        return new PeerTrial(plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.warmup.result());
+        return new PeerTrial(plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.meter.warmup());
     }
 
     private static PeerSystem find(final String name) {
@@ -104,16 +101,25 @@ public final class Trial {
                 Path.of(plan.buffers()));
         nodes.start(system, setup, output.resolve("nodes"), plan.key());
         if (system instanceof StoreSystem store && plan.loads().get(0).store() != null) {
-            new StoreMeter(store, nodes, plan).run(setup, warmup, this::report);
+            new StoreMeter(store, nodes, plan).run(setup, meter, this::report);
             return;
         }
-        final LoadMeter meter = new LoadMeter(nodes, output);
-        warmUp(system, setup);
-        for (final PeerLoad load : plan.loads()) {
-            if (load.logMegabytes() > 0) {
-                report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(load));
-            } else {
-                report(measure(system, setup, meter, load));
+        for (int next = 0; next < plan.loads().size(); ) {
+            final PeerLoad first = plan.loads().get(next);
+            final List<PeerLoad> group = first.kills() ? List.of(first) : plan.loads().stream().skip(next)
+                    .takeWhile(load -> !load.kills() && load.commandBytes() == first.commandBytes()).toList();
+            next += group.size();
+            if (first.logMegabytes() > 0) {
+                report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(first));
+            } else if (!first.killsLeader() || meter.warmup() == null) {
+                try (OpenClients clients = new OpenClients(system, setup, first.commandBytes())) {
+                    meter.run(group, clients.all(), this::report);
+                }
+            }
+            if (first.killsLeader()) {
+                try (OpenClients clients = new OpenClients(system, setup, first.commandBytes())) {
+                    report(new FailoverMeter(nodes, clients.all().get(0)).run(first, plan.warmupSeconds()));
+                }
             }
         }
     }
@@ -121,31 +127,6 @@ public final class Trial {
     private void report(final LoadFigures figures) {
         loads.add(figures);
         out.println(words(figures));
-    }
-
-    private void warmUp(final PeerSystem system, final PeerSetup setup) throws InterruptedException {
-        final Map<Integer, List<PeerLoad>> bySize = plan.loads().stream()
-                .filter(load -> load.logMegabytes() == 0)
-                .collect(Collectors.groupingBy(PeerLoad::commandBytes, LinkedHashMap::new, Collectors.toList()));
-        for (final Map.Entry<Integer, List<PeerLoad>> size : bySize.entrySet()) {
-            try (OpenClients clients = new OpenClients(system, setup, size.getKey())) {
-                warmup.run(size.getValue(), clients.all());
-            }
-        }
-    }
-
-    private LoadFigures measure(
-            final PeerSystem system,
-            final PeerSetup setup,
-            final LoadMeter meter,
-            final PeerLoad load)
-            throws IOException, InterruptedException {
-        try (OpenClients clients = new OpenClients(system, setup, load.commandBytes())) {
-            return load.killsLeader()
-                    ? new FailoverMeter(nodes, clients.all().get(0)).run(load, plan.warmupSeconds())
-                    : meter.run(
-                            load, clients.all(), plan.warmupSeconds(), plan.seconds(), plan.key() + "-" + load.key());
-        }
     }
 
     private static void removeHook(final Thread hook) {
