@@ -132,16 +132,12 @@ public enum BenchSetting {
                     + "TransportBenchmark.roundTrip{carrier=TCP, payloadBytes=1024, batch=16};"
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
     /**
-     * Unmeasured iterations in each fork (benchmark JVM) of a comparison. They give the JIT compiler time to finish, so that its progress
-     * does not affect the measured times.
+     * Minimum number of unmeasured iterations in each fork (benchmark JVM) of a comparison. The warm-up goes on until compilation and speed
+     * have settled in both arms, at most five times as long.
      */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
-    /**
-     * Regular expression for the benchmarks that get four times the normal number of unmeasured iterations; empty for none. By default,
-     * these are the benchmarks of complete nodes: the JIT compiler needs about four seconds for their code.
-     */
-    COMPARE_WARMUP_LONG(
-            "compare.warmup.long", Kind.PATTERN, "^(WholeCluster|ReadMode|Submit|DurableRequest|Event)Benchmark"),
+    /** Regular expression for the benchmarks that get four times that minimum; empty for none. */
+    COMPARE_WARMUP_LONG("compare.warmup.long", Kind.PATTERN, ""),
     /** Number of measured iterations in each fork. */
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */

@@ -13,8 +13,9 @@ class ComparisonPlansTest {
     private static final String BENCHMARKS = "LogAppendBenchmark.append; WholeClusterBenchmark.commit{size=3}@sample";
 
     @Test
-    void shouldWarmUpCompleteNodesLonger() throws ProfileException {
-        assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS))).containsExactly(14, 56);
+    void shouldWarmUpNamedBenchmarksLonger() throws ProfileException {
+        assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS, "compare.warmup.long", "^Whole")))
+                .containsExactly(14, 56);
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.balsa.compare.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.RankSum;
+import io.balsa.compare.verdict.TimedCost;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
@@ -33,34 +36,65 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
      * Compares the forks of both arms. All forks must have succeeded, and each arm needs at least one fork.
      *
      * @param confidence the confidence that is required to report a change; it must be higher if more benchmarks are compared
+     * @param remarks gets a warning if the bytes have increased, but perhaps not in the timed code
      */
     static AllocationChange of(
-            final String key, final List<ForkRecord> armA, final List<ForkRecord> armB, final double confidence) {
+            final String key,
+            final List<ForkRecord> armA,
+            final List<ForkRecord> armB,
+            final double confidence,
+            final List<String> remarks) {
         final double bytesA = median(values(armA, ForkRecord.Iteration::allocatedBytes));
         final double bytesB = median(values(armB, ForkRecord.Iteration::allocatedBytes));
-        if (isMore(armA, armB, confidence)) {
-            return new AllocationChange(key, bytesA, bytesB, Outcome.REGRESSED);
+        final boolean isHigher = bytesB > bytesA;
+        final List<ForkRecord> less = isHigher ? armA : armB;
+        final List<ForkRecord> more = isHigher ? armB : armA;
+        if (isMore(less, more, confidence)) {
+            if (TimedCost.explains(Math.abs(bytesB - bytesA), less, more, ForkRecord.Iteration::allocatedBytes)) {
+                return new AllocationChange(key, bytesA, bytesB, isHigher ? Outcome.REGRESSED : Outcome.IMPROVED);
+            }
+            if (isHigher) {
+                remarks.add(
+                        key + ": allocates more, but perhaps only in a setup or a tear-down, so this is not judged");
+            }
         }
-        return new AllocationChange(
-                key, bytesA, bytesB, isMore(armB, armA, confidence) ? Outcome.IMPROVED : Outcome.EQUIVALENT);
+        return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
     }
 
     private static boolean isMore(
             final List<ForkRecord> before, final List<ForkRecord> after, final double confidence) {
         final ToDoubleFunction<ForkRecord.Iteration> perTime =
                 iteration -> iteration.allocatedBytes() / iteration.time();
-        return isMore(before, after, ForkRecord.Iteration::allocatedBytes, LEAST_BYTES, confidence)
-                && (median(values(before, perTime)) > MOST_OF_HARNESS || isMore(before, after, perTime, 0, confidence));
+        return isMore(
+                        values(before, ForkRecord.Iteration::allocatedBytes),
+                        values(after, ForkRecord.Iteration::allocatedBytes),
+                        LEAST_BYTES,
+                        confidence)
+                && (median(values(before, perTime)) > MOST_OF_HARNESS
+                        || isMore(values(before, perTime), values(after, perTime), 0, confidence))
+                && ForkPairs.methods(before, after).stream()
+                        .allMatch(method -> isMore(perCall(before, method), perCall(after, method), 0, confidence));
+    }
+
+    /**
+     * Returns values that are proportional to the bytes of a whole group per call of one method. The bytes per operation of a group also
+     * change with the mix of its calls. But no mix raises them per call of every method.
+     */
+    private static double[] perCall(final List<ForkRecord> forks, final String method) {
+        return forks.stream()
+                .mapToDouble(fork -> {
+                    final List<ForkRecord.Iteration> own = fork.method(method).iterations();
+                    return median(IntStream.range(0, own.size())
+                            .mapToDouble(i -> fork.iterations().get(i).allocatedBytes()
+                                    * fork.operations(i)
+                                    * own.get(i).time())
+                            .toArray());
+                })
+                .toArray();
     }
 
     private static boolean isMore(
-            final List<ForkRecord> before,
-            final List<ForkRecord> after,
-            final ToDoubleFunction<ForkRecord.Iteration> part,
-            final double least,
-            final double confidence) {
-        final double[] then = values(before, part);
-        final double[] now = values(after, part);
+            final double[] then, final double[] now, final double least, final double confidence) {
         final double enough = Math.max(least, LEAST_SHARE * median(now));
         return median(now) - median(then) > enough
                 && RankSum.enough(then.length, now.length, confidence)

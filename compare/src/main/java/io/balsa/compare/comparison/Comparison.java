@@ -2,6 +2,8 @@ package io.balsa.compare.comparison;
 
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkPlan;
@@ -69,11 +71,11 @@ public final class Comparison {
         final List<Contest> contests = plan.benchmarks().stream()
                 .map(benchmark -> new Contest(benchmark, List.of(armA, armB)))
                 .toList();
-        final int fewest = plan.fewestBlocks(plan.question());
+        final int fewest = plan.fewestBlocks(plan.question(), List.of());
         final ComparisonRecord begun = begin(kind, of(armA), of(armB), fewest, remarks);
         session.run(
                 new ForkSchedule(contests, startedAt.toEpochMilli()),
-                fewest,
+                () -> plan.fewestBlocks(plan.question(), session.forks()),
                 plan.seconds(),
                 forks -> ForkPairs.of(forks, armA.name(), armB.name()).stream()
                         .allMatch(pairs -> Precision.suffices(pairs, plan.question())));
@@ -97,7 +99,7 @@ public final class Comparison {
         final ForkSession session = session(progress);
         session.run(
                 new ForkSchedule(open, Instant.now().toEpochMilli()),
-                next.fewestBlocks(),
+                next::fewestBlocks,
                 plan.seconds(),
                 forks -> next.isKnown(forks.get(0).key(), forks));
         progress.finish();
@@ -193,8 +195,13 @@ public final class Comparison {
     }
 
     /** Describes an arm that runs on this machine. */
-    private ArmRecord of(final Arm arm) {
+    private ArmRecord of(final Arm arm) throws IOException {
+        final List<String> flags = Stream.concat(arm.jvmArguments().stream(), arm.addedArguments().stream())
+                .toList();
+        final Environment here = suite.environment().of(arm.commit(), flags, arm.dirty());
         return new ArmRecord(
-                arm.name(), arm.label(), suite.environment().of(arm.commit(), arm.jvmArguments(), arm.dirty()));
+                arm.name(),
+                arm.label(),
+                here.withNodes(EnvironmentReader.otherJvm(arm.javaHome()).orElse(here.jvm()), here.nodeJvmArguments()));
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.compare.comparison;
 
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Question;
 import java.util.List;
@@ -26,10 +27,13 @@ public record ComparisonPlan(
      * Returns the minimum number of pairs of forks that can show a significant change. If the same arm is slower in all {@code n} pairs,
      * the signed-rank test gives {@code p = 2^(1 - n)}. Holm's adjustment multiplies the smallest p-value by the number of verdicts. The
      * product must not exceed the significance level alpha.
+     *
+     * @param forks the forks that have run; they show which benchmarks are groups, with more verdicts
      */
-    int fewestBlocks(final Question asked) {
+    int fewestBlocks(final Question asked, final List<ForkRecord> forks) {
         final int verdicts = benchmarks.stream()
-                .mapToInt(plan -> plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1)
+                .mapToInt(plan ->
+                        (plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1) * (1 + methods(plan, forks)))
                 .sum();
         int pairs = FEWEST_BLOCKS;
         while (verdicts * Math.scalb(1.0, 1 - pairs) > asked.alpha()) {
@@ -38,9 +42,17 @@ public record ComparisonPlan(
         return pairs;
     }
 
+    private static int methods(final ForkPlan plan, final List<ForkRecord> forks) {
+        return forks.stream()
+                .filter(fork -> fork.key().equals(plan.key()))
+                .findFirst()
+                .map(fork -> fork.details().methods().size())
+                .orElse(0);
+    }
+
     /** Returns the approximate maximum duration of a comparison of two arms. */
     public double secondsAtMost() {
-        return Math.max(seconds, secondsOf(2 * fewestBlocks(question)));
+        return Math.max(seconds, secondsOf(2 * fewestBlocks(question, List.of())));
     }
 
     /** Returns the approximate total duration if each benchmark runs the given number of forks. */

@@ -16,6 +16,7 @@ final class Continuation {
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
+    private final List<ForkPlan> open;
 
     /**
      * Prepares the next look at a comparison. A look is one judgement of all forks that have run so far.
@@ -33,6 +34,9 @@ final class Continuation {
         record = before.asking(before.question().atLook(before.question().look() + 1));
         this.earlier = List.copyOf(earlier);
         this.plan = plan;
+        open = plan.benchmarks().stream()
+                .filter(benchmark -> !isKnown(benchmark.key(), List.of()))
+                .toList();
     }
 
     /** Returns the record of the comparison, with the number of looks (judgements) increased by one. */
@@ -42,9 +46,7 @@ final class Continuation {
 
     /** Returns the benchmarks that need more forks. */
     List<ForkPlan> open() {
-        return plan.benchmarks().stream()
-                .filter(benchmark -> !isKnown(benchmark.key(), List.of()))
-                .toList();
+        return open;
     }
 
     /**
@@ -52,13 +54,13 @@ final class Continuation {
      * blocks, some benchmark would have too few pairs for a significant result.
      */
     int fewestBlocks() {
-        final int fewestPairs = open().stream()
+        final int fewestPairs = open.stream()
                 .mapToInt(benchmark -> pairs(benchmark.key(), List.of())
                         .map(pairs -> pairs.armA().size())
                         .orElse(0))
                 .min()
                 .orElse(0);
-        return Math.max(1, plan.fewestBlocks(record.question()) - fewestPairs);
+        return Math.max(1, plan.fewestBlocks(record.question(), earlier) - fewestPairs);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -66,20 +67,21 @@ final class ForkSession {
      * time.
      *
      * @param schedule the forks and their order
-     * @param fewest number of blocks in which every benchmark runs, even if this takes long
+     * @param fewestBlocks number of blocks in which every benchmark runs, even if this takes long
      * @param seconds available time, measured from the start of the progress display
      * @param isKnown decides from the forks of a benchmark whether its result is precise enough
      * @throws IOException if a JVM cannot start or a file cannot be written
      */
     void run(
             final ForkSchedule schedule,
-            final int fewest,
+            final IntSupplier fewestBlocks,
             final double seconds,
             final Predicate<List<ForkRecord>> isKnown)
             throws IOException, InterruptedException {
         final Set<String> known = new HashSet<>();
         double lastSeconds = schedule.secondsPerBlock();
         for (int block = 0; ; block++) {
+            final int fewest = fewestBlocks.getAsInt();
             final List<ForkSchedule.Contest> next = schedule.nextBlock().stream()
                     .filter(contest -> !known.contains(contest.plan().key()))
                     .toList();

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Judges the forks of a finished or killed comparison. */
 public final class Judgement {
@@ -28,13 +30,19 @@ public final class Judgement {
             final ComparisonRecord begun, final List<ForkRecord> forks, final NoiseHistory noise) {
         final String armA = begun.armA().name();
         final String armB = begun.armB().name();
-        return begun.judged(
-                seconds(begun, forks),
-                begun.kind() == Kind.BASELINE
-                        ? Gate.unpaired(forks, armA, armB, begun.question(), noise)
-                        : Gate.paired(forks, armA, armB, begun.question()),
-                allocations(forks, armA, armB, begun.question()),
-                problems(begun, forks));
+        final List<String> remarks = new ArrayList<>();
+        forks.forEach(fork -> fork.details().remarks().forEach(remark -> remarks.add(fork.key() + ": " + remark)));
+        keys(forks)
+                .forEach(key -> addLoneMethods(key, measured(forks, key, armA), measured(forks, key, armB), remarks));
+        final List<AllocationChange> allocations = allocations(forks, armA, armB, begun.question(), remarks);
+        return begun.remarking(remarks)
+                .judged(
+                        seconds(begun, forks),
+                        begun.kind() == Kind.BASELINE
+                                ? Gate.unpaired(forks, armA, armB, begun.question(), noise)
+                                : Gate.paired(forks, armA, armB, begun.question()),
+                        allocations,
+                        problems(begun, forks));
     }
 
     /** Judges the forks of a comparison that was killed, and reports that forks are missing. */
@@ -47,6 +55,17 @@ public final class Judgement {
                 .orElse(0);
         return found.cutShort("cut short: the comparison was killed before all forks had run (forks per arm=" + fewest
                 + "); the verdicts use only the finished forks");
+    }
+
+    private static void addLoneMethods(
+            final String key, final List<ForkRecord> armA, final List<ForkRecord> armB, final List<String> remarks) {
+        if (!armA.isEmpty() && !armB.isEmpty()) {
+            final Set<String> lone =
+                    new TreeSet<>(armA.get(0).details().methods().keySet());
+            lone.addAll(armB.get(0).details().methods().keySet());
+            ForkPairs.methods(armA, armB).forEach(lone::remove);
+            lone.forEach(method -> remarks.add(key + ": only one build has this method in the group: " + method));
+        }
     }
 
     private static double seconds(final ComparisonRecord begun, final List<ForkRecord> forks) {
@@ -65,14 +84,19 @@ public final class Judgement {
     }
 
     private static List<AllocationChange> allocations(
-            final List<ForkRecord> forks, final String armA, final String armB, final Question question) {
+            final List<ForkRecord> forks,
+            final String armA,
+            final String armB,
+            final Question question,
+            final List<String> remarks) {
         final List<AllocationChange> allocations = new ArrayList<>();
         final List<String> keys = keys(forks);
         for (final String key : keys) {
             final List<ForkRecord> measuredA = measured(forks, key, armA);
             final List<ForkRecord> measuredB = measured(forks, key, armB);
             if (!measuredA.isEmpty() && !measuredB.isEmpty() && !Starts.areIn(forks)) {
-                allocations.add(AllocationChange.of(key, measuredA, measuredB, 1 - question.alpha() / keys.size()));
+                allocations.add(
+                        AllocationChange.of(key, measuredA, measuredB, 1 - question.alpha() / keys.size(), remarks));
             }
         }
         return List.copyOf(allocations);

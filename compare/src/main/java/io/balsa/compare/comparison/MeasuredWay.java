@@ -1,5 +1,6 @@
 package io.balsa.compare.comparison;
 
+import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ record MeasuredWay(int warmups, int iterations, int iterationMs, boolean samples
     }
 
     private boolean isLike(final MeasuredWay other) {
-        return warmups == other.warmups
+        // With equal settings, one warm-up may have been extended to its limit.
+        return Math.max(warmups, other.warmups) <= ForkPlan.LONGEST_WARMUP * Math.min(warmups, other.warmups)
                 && iterations == other.iterations
                 && samples == other.samples
                 && (iterationMs == other.iterationMs || iterationMs == 0 || other.iterationMs == 0);

@@ -5,11 +5,13 @@ import io.balsa.compare.environment.Environment.Jvm;
 import io.balsa.compare.platform.ForeignText;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
+import java.io.StringReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,6 +29,22 @@ public final class EnvironmentReader {
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
     private EnvironmentReader() {}
+
+    /** Describes the JDK in a folder; empty for the JDK of this process. */
+    public static Optional<Jvm> otherJvm(final Path home) throws IOException {
+        if (home.equals(Path.of(System.getProperty("java.home")))) {
+            return Optional.empty();
+        }
+        final Properties release = new Properties();
+        if (Files.isRegularFile(home.resolve("release"))) {
+            release.load(
+                    new StringReader(Files.readString(home.resolve("release")).replace("\"", "")));
+        }
+        return Optional.of(new Jvm(
+                home.toString(),
+                release.getProperty("IMPLEMENTOR", Environment.UNKNOWN),
+                release.getProperty("JAVA_VERSION", Environment.UNKNOWN)));
+    }
 
     /**
      * Reads all facts.

@@ -3,15 +3,14 @@ package io.balsa.compare.fork;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
-import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 
 /**
  * Measures how much memory each iteration allocates, and how often the garbage collector runs during the iteration.
@@ -19,8 +18,7 @@ import org.openjdk.jmh.results.ScalarResult;
  * <p>JMH has its own allocation profiler. But in older versions of JMH, that profiler sleeps for half a second after each iteration. A
  * comparison has many short iterations, so with that profiler it would take six times as long.
  *
- * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted. The allocations of a thread
- * that ends during the iteration are not counted either.
+ * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted.
  */
 public final class AllocationProfiler implements InternalProfiler {
     /** Name of the result: allocated bytes per operation. */
@@ -30,7 +28,7 @@ public final class AllocationProfiler implements InternalProfiler {
 
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-    private ThreadCounts startBytes = new ThreadCounts();
+    private long startBytes;
     private long startCollections;
 
     @Override
@@ -41,33 +39,30 @@ public final class AllocationProfiler implements InternalProfiler {
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
         startCollections = collections();
-        startBytes = allocatedByThread();
+        startBytes = allocatedBytes();
     }
 
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        final double bytes = allocatedByThread().since(startBytes).stream()
-                .mapToDouble(counts -> counts[0])
-                .sum();
+        final double bytes = (double) Math.max(0, allocatedBytes() - startBytes);
         final long operations = Math.max(1, result.getMetadata().getAllOps());
-        return List.of(
-                new ScalarResult(ALLOCATED, bytes / operations, "B/op", AggregationPolicy.AVG),
-                new ScalarResult(COLLECTIONS, (double) (collections() - startCollections), "", AggregationPolicy.SUM));
+        return List.of(DetailProfiler.own(ALLOCATED, bytes / operations), DetailProfiler.own(COLLECTIONS, (double)
+                (collections() - startCollections)));
     }
 
-    /** Returns the bytes that each thread has allocated so far, except for the current thread. */
-    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId.
-    private static ThreadCounts allocatedByThread() {
-        final long[] ids = THREADS.getAllThreadIds();
-        final long[] bytes = THREADS.getThreadAllocatedBytes(ids);
-        final ThreadCounts allocated = new ThreadCounts();
-        for (int i = 0; i < ids.length; i++) {
-            if (ids[i] != Thread.currentThread().getId()) {
-                allocated.put(ids[i], bytes[i]);
-            }
+    /** Returns the bytes that all other threads have allocated so far, including the threads that have ended. */
+    private static long allocatedBytes() {
+        long all;
+        try {
+            all = (Long)
+                    ThreadMXBean.class.getMethod("getTotalThreadAllocatedBytes").invoke(THREADS);
+        } catch (final ReflectiveOperationException e) {
+            // Early updates of Java 17 lack this method, and know only the live threads.
+            all = Arrays.stream(THREADS.getThreadAllocatedBytes(THREADS.getAllThreadIds()))
+                    .sum();
         }
-        return allocated;
+        return all - THREADS.getCurrentThreadAllocatedBytes();
     }
 
     private static long collections() {

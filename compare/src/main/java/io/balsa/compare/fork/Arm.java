@@ -14,6 +14,7 @@ import java.util.List;
  * @param jvmArguments JVM flags of the forks, unless a benchmark defines its own
  * @param dirty whether the sources had uncommitted changes
  * @param addedArguments JVM flags that all forks get, in addition to the others
+ * @param javaHome the JDK that runs the forks
  */
 public record Arm(
         String name,
@@ -22,8 +23,9 @@ public record Arm(
         Path jar,
         List<String> jvmArguments,
         boolean dirty,
-        List<String> addedArguments) {
-    /** Creates an arm without additional flags. */
+        List<String> addedArguments,
+        Path javaHome) {
+    /** Creates an arm that runs on the JDK of this process, without additional flags. */
     public Arm(
             final String name,
             final String label,
@@ -31,14 +33,19 @@ public record Arm(
             final Path jar,
             final List<String> jvmArguments,
             final boolean dirty) {
-        this(name, label, commit, jar, jvmArguments, dirty, List.of());
+        this(name, label, commit, jar, jvmArguments, dirty, List.of(), Path.of(System.getProperty("java.home")));
     }
 
     /** Returns a copy with another name and more flags. */
     public Arm as(final String otherName, final String otherLabel, final List<String> furtherArguments) {
         final List<String> all = new ArrayList<>(addedArguments);
         all.addAll(furtherArguments);
-        return new Arm(otherName, otherLabel, commit, jar, jvmArguments, dirty, List.copyOf(all));
+        return new Arm(otherName, otherLabel, commit, jar, jvmArguments, dirty, List.copyOf(all), javaHome);
+    }
+
+    /** Returns a copy that runs on another JDK. */
+    public Arm on(final Path otherJavaHome) {
+        return new Arm(name, label, commit, jar, jvmArguments, dirty, addedArguments, otherJavaHome);
     }
 
     /** Returns the first seven digits of the commit. */

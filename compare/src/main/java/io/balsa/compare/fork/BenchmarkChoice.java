@@ -17,11 +17,12 @@ import java.util.stream.Collectors;
  *   Log.append                    this benchmark, with every combination of its parameters
  *   Log.append{size=64}           this benchmark, with one value of a parameter and all values of the others
  *   Log.append@sample             this benchmark; the times of single operations are measured as well
+ *   Log.append@shot               this benchmark in JMH's mode SingleShotTime
  *   log|codec                     all benchmarks whose full name matches this regular expression, as in JMH
  * </pre>
  */
 public final class BenchmarkChoice {
-    private static final Pattern WANTED = Pattern.compile("(.*?)(?:\\{([^{}]*=[^{}]*)})?(@sample)?");
+    private static final Pattern WANTED = Pattern.compile("(.*?)(?:\\{([^{}]*=[^{}]*)})?(@sample|@shot)?");
     private static final int TOLD_NAMES = 5;
 
     private final List<JmhBenchmark> all;
@@ -44,9 +45,9 @@ public final class BenchmarkChoice {
             throw new IllegalArgumentException("not a benchmark: found=" + wanted);
         }
         final Map<String, String> held = parts.group(2) == null ? Map.of() : ForkPlan.parameters(parts.group(2));
-        final ForkPlan.Mode mode = parts.group(3) == null ? ForkPlan.Mode.AVERAGE : ForkPlan.Mode.SAMPLE;
         final List<ForkPlan> plans = new ArrayList<>();
         for (final JmhBenchmark benchmark : matching(parts.group(1))) {
+            final ForkPlan.Mode mode = ForkPlan.Mode.of(parts.group(3) == null ? benchmark.suffix() : parts.group(3));
             for (final Map<String, String> parameters : combinations(benchmark, held)) {
                 plans.add(effort.plan(shortName(benchmark), parameters, mode));
             }

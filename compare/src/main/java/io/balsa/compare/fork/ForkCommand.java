@@ -21,10 +21,9 @@ import java.util.regex.Pattern;
  * <p>Threading: one thread.
  */
 final class ForkCommand {
-    private final Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     private final Path ownJar;
     private final Path scratch;
-    private final Map<Path, ArmListing> listed = new HashMap<>();
+    private final Map<List<Path>, ArmListing> listed = new HashMap<>();
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -41,7 +40,7 @@ final class ForkCommand {
     List<String> of(
             final Arm arm, final ForkPlan plan, final String seat, final Path json, final List<String> profilers)
             throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>(List.of(java.toString()));
+        final List<String> command = new ArrayList<>(List.of(java(arm)));
         command.addAll(flags(arm, plan));
         command.addAll(listing(arm).flags());
         command.addAll(List.of(
@@ -55,9 +54,11 @@ final class ForkCommand {
         plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-tu", "ns", "-foe", "true"));
-        command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
-        command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
-        command.addAll(List.of("-prof", TurnProfiler.class.getName()));
+        if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
+            command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
+            command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
+        }
+        command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
         command.addAll(List.of("-rf", "json", "-rff", json.toString()));
         return command;
@@ -71,6 +72,10 @@ final class ForkCommand {
                 .orElse(arm.jvmArguments()));
         flags.addAll(arm.addedArguments());
         return flags;
+    }
+
+    private static String java(final Arm arm) {
+        return arm.javaHome().resolve("bin").resolve("java").toString();
     }
 
     private String classPath(final Arm arm) {
@@ -87,10 +92,10 @@ final class ForkCommand {
     }
 
     private ArmListing listing(final Arm arm) throws IOException, InterruptedException {
-        ArmListing found = listed.get(arm.jar());
+        ArmListing found = listed.get(List.of(arm.jar(), arm.javaHome()));
         if (found == null) {
             found = list(arm);
-            listed.put(arm.jar(), found);
+            listed.put(List.of(arm.jar(), arm.javaHome()), found);
         }
         return found;
     }
@@ -99,7 +104,7 @@ final class ForkCommand {
         final Path file = Files.createTempFile(scratch, "benchmarks-", ".list");
         final Path log = Files.createTempFile(scratch, "benchmarks-", ".log");
         try {
-            final List<String> command = new ArrayList<>(List.of(java.toString()));
+            final List<String> command = new ArrayList<>(List.of(java(arm)));
             command.addAll(arm.jvmArguments());
             command.addAll(List.of("-cp", classPath(arm), BenchmarkLister.class.getName(), file.toString()));
             final Process process = new ProcessBuilder(command)

@@ -1,6 +1,7 @@
 package io.balsa.compare.fork;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.compare.result.Json;
 import io.balsa.compare.result.Schema;
@@ -22,9 +23,12 @@ public final class ForkFile {
     private static final Schema<ForkRecord> SCHEMA =
             new Schema<>(ForkRecord.class, "fork", ForkRecord.SCHEMA_VERSION, ForkFile::fillIn);
 
+    private static final JsonNode NO_DETAILS = new ObjectMapper().valueToTree(ForkDetails.NONE);
+
     private ForkFile() {}
 
     private static void fillIn(final ObjectNode fork) {
+        fork.putIfAbsent("details", NO_DETAILS);
         if (!fork.has("iterationMs")) {
             fork.put("iterationMs", 0);
         }

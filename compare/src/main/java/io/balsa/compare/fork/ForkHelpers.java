@@ -17,9 +17,12 @@ public final class ForkHelpers {
             AllocationProfiler.class,
             ArmListing.class,
             BenchmarkLister.class,
+            DetailProfiler.class,
+            ForkDetails.class,
             ForkMain.class,
             JmhBenchmark.class,
             PressureProfiler.class,
+            Settling.class,
             ThreadCounts.class,
             TurnProfiler.class);
 

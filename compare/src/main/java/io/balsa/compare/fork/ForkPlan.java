@@ -1,5 +1,6 @@
 package io.balsa.compare.fork;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  * @param benchmark class and method
  * @param parameters one value for each parameter
  * @param mode what is measured
- * @param warmupIterations number of unmeasured iterations
+ * @param warmupIterations minimum number of unmeasured iterations
  * @param iterations number of measured iterations
  * @param iterationMs length of each iteration in ms
  */
@@ -27,14 +28,26 @@ public record ForkPlan(
     /** What is measured. */
     public enum Mode {
         /** Measures the mean time per operation in each iteration. */
-        AVERAGE("avgt"),
+        AVERAGE("avgt", ""),
         /** Measures the mean time, and also the times of single operations, for percentiles. */
-        SAMPLE("sample");
+        SAMPLE("sample", "@sample"),
+        /** Measures one call, or one batch of calls, in each iteration. The benchmark's annotations give the numbers of iterations. */
+        SINGLE_SHOT("ss", "@shot");
 
         private final String jmhName;
+        private final String suffix;
 
-        Mode(final String jmhName) {
+        Mode(final String jmhName, final String suffix) {
             this.jmhName = jmhName;
+            this.suffix = suffix;
+        }
+
+        /** Returns the mode that a suffix of a benchmark's name requests. */
+        static Mode of(final String suffix) {
+            return Arrays.stream(values())
+                    .filter(mode -> mode.suffix.equals(suffix))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         String jmhName() {
@@ -42,7 +55,10 @@ public record ForkPlan(
         }
     }
 
-    private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample)?");
+    /** A warm-up that does not settle ends after this multiple of its minimum length. */
+    public static final int LONGEST_WARMUP = 5;
+
+    private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample|@shot|)");
 
     /** Estimated time until a new fork (benchmark JVM) has started and has set up its benchmark. */
     private static final double START_SECONDS = 0.9;
@@ -63,7 +79,7 @@ public record ForkPlan(
                     "not a benchmark: found=" + text + ", expected=Class.method{key=value, key=value}@sample");
         }
         final Map<String, String> parameters = matcher.group(2) == null ? Map.of() : parameters(matcher.group(2));
-        final Mode mode = matcher.group(3) == null ? Mode.AVERAGE : Mode.SAMPLE;
+        final Mode mode = Mode.of(matcher.group(3));
         return new ForkPlan(matcher.group(1), parameters, mode, warmupIterations, iterations, iterationMs);
     }
 
@@ -89,7 +105,7 @@ public record ForkPlan(
      */
     public static List<ForkPlan> distinct(final List<ForkPlan> plans) {
         final Map<String, ForkPlan> byKey = new LinkedHashMap<>();
-        plans.forEach(plan -> byKey.merge(plan.key(), plan, (one, other) -> one.mode == Mode.SAMPLE ? one : other));
+        plans.forEach(plan -> byKey.merge(plan.key(), plan, (one, other) -> one.mode != Mode.AVERAGE ? one : other));
         return List.copyOf(byKey.values());
     }
 
@@ -100,7 +116,12 @@ public record ForkPlan(
 
     /** Returns this plan in the format of {@link #parse}. */
     public String text() {
-        return mode == Mode.SAMPLE ? key() + "@sample" : key();
+        return key() + mode.suffix;
+    }
+
+    /** Returns the number of iterations to which the warm-up may be extended; 0 if it is never extended. */
+    int mostWarmups() {
+        return mode == Mode.SINGLE_SHOT ? 0 : LONGEST_WARMUP * warmupIterations;
     }
 
     /** Returns the approximate duration of a fork in seconds. */

@@ -1,7 +1,9 @@
 package io.balsa.compare.fork;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param warmup wall time per operation in each unmeasured iteration
  * @param iterations the measured iterations, in order; empty if the fork failed
  * @param percentiles latencies of all measured operations of the fork, by name: {@code p50}, {@code p99}, {@code p99.9}, {@code max}; empty
- *     unless the benchmark samples operations
+ *     unless the benchmark samples operations. The methods of a group add names such as {@code read p99}
  * @param histogram the same latencies as a compressed HdrHistogram in Base64, or {@code null}
  * @param failure why the fork has no results, or {@code null}
+ * @param details the other results of the benchmark
  */
 public record ForkRecord(
         int schemaVersion,
@@ -40,9 +43,46 @@ public record ForkRecord(
         List<Iteration> iterations,
         Map<String, Double> percentiles,
         @Nullable String histogram,
-        @Nullable String failure) {
+        @Nullable String failure,
+        ForkDetails details) {
     /** The version of this format. */
     public static final int SCHEMA_VERSION = 1;
+
+    /** Creates a record without details. */
+    public ForkRecord(
+            final int schemaVersion,
+            final int block,
+            final int order,
+            final String arm,
+            final String benchmark,
+            final Map<String, String> parameters,
+            final String unit,
+            final int iterationMs,
+            final String startedAt,
+            final double seconds,
+            final List<Double> warmup,
+            final List<Iteration> iterations,
+            final Map<String, Double> percentiles,
+            final @Nullable String histogram,
+            final @Nullable String failure) {
+        this(
+                schemaVersion,
+                block,
+                order,
+                arm,
+                benchmark,
+                parameters,
+                unit,
+                iterationMs,
+                startedAt,
+                seconds,
+                warmup,
+                iterations,
+                percentiles,
+                histogram,
+                failure,
+                ForkDetails.NONE);
+    }
 
     /**
      * A measured iteration.
@@ -101,7 +141,53 @@ public record ForkRecord(
                 iterations,
                 percentiles,
                 histogram,
-                failure);
+                failure,
+                details);
+    }
+
+    /** Returns the wall times of one method of a {@code @Group}, as if the method had a fork of its own. */
+    public ForkRecord method(final String name) {
+        final List<Iteration> times = details.methods().getOrDefault(name, List.of()).stream()
+                .map(time -> new Iteration(time, 0, 0, 0, null, null, 0, null))
+                .toList();
+        final Map<String, Double> latencies = new TreeMap<>();
+        percentiles.forEach((label, ns) -> {
+            if (label.startsWith(name + " ")) {
+                latencies.put(label.substring(name.length() + 1), ns);
+            }
+        });
+        // JMH does not count the operations of a method. All iterations get the same weight, as in JMH's score.
+        final ForkDetails own = new ForkDetails(
+                Collections.nCopies(times.size(), 1.0),
+                Map.of(),
+                Map.of(),
+                details.fixtures(),
+                details.singleShot(),
+                List.of());
+        return new ForkRecord(
+                schemaVersion,
+                block,
+                order,
+                arm,
+                key() + " " + name,
+                Map.of(),
+                unit,
+                iterationMs,
+                startedAt,
+                seconds,
+                List.of(),
+                times,
+                latencies,
+                null,
+                failure,
+                own);
+    }
+
+    /** Returns the number of operations in a measured iteration. For old records, it is estimated from the planned length. */
+    public double operations(final int iteration) {
+        return details.operations().isEmpty()
+                ? Math.max(1, iterationMs) * 1e6 / iterations.get(iteration).time()
+                : details.operations().get(iteration);
     }
 
     /** Returns the key of the benchmark: its class, method and parameters. Only forks with the same key are compared. */

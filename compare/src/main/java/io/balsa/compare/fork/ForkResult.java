@@ -5,17 +5,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.compare.fork.ForkRecord.Iteration;
 import io.balsa.compare.platform.ForeignText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,8 @@ record ForkResult(
         List<Iteration> iterations,
         Map<String, Double> percentiles,
         @Nullable String histogram,
-        @Nullable String failure) {
+        @Nullable String failure,
+        ForkDetails details) {
     /** Matches {@code # Warmup Iteration 1: 61.234 ns/op}. If operations are sampled, the time has the form {@code 61.234 ±(99.9%) 7.012 ns/op}. */
     private static final Pattern WARMUP =
             Pattern.compile("^# Warmup Iteration +\\d+: ([0-9.]+) (?:\\S+ [0-9.]+ )?ns/op.*");
@@ -35,11 +36,11 @@ record ForkResult(
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     static ForkResult failed(final String failure) {
-        return new ForkResult(List.of(), List.of(), Map.of(), null, failure);
+        return new ForkResult(List.of(), List.of(), Map.of(), null, failure, ForkDetails.NONE);
     }
 
-    /** Reads the JSON file and the log of a successful fork. */
-    static ForkResult read(final Path json, final Path log) throws IOException {
+    /** Reads the JSON file and the log of a successful fork. The remarks become a part of the details. */
+    static ForkResult read(final Path json, final Path log, final String... remarks) throws IOException {
         final JsonNode runs = MAPPER.readTree(Files.readString(json));
         if (runs.size() != 1) {
             return failed("the name must match exactly one benchmark: found=" + runs.size()
@@ -48,15 +49,39 @@ record ForkResult(
         final JsonNode run = runs.get(0);
         final JsonNode primary = run.path("primaryMetric");
         final Histogram histogram = histogramOf(primary);
+        final JsonNode secondary = run.path("secondaryMetrics");
+        final List<Iteration> iterations = iterationsOf(primary, secondary);
+        final ForkDetails details = detailsOf(run, secondary, List.of(remarks));
         return new ForkResult(
                 warmupOf(log),
-                iterationsOf(primary, run.path("secondaryMetrics")),
-                histogram == null ? Map.of() : percentilesOf(histogram),
-                histogram == null ? null : encode(histogram),
-                null);
+                iterations,
+                histogram == null ? Map.of() : percentilesOf(histogram, secondary, details),
+                histogram == null ? null : LatencyHistogram.encode(histogram),
+                null,
+                details);
     }
 
-    private static List<Double> warmupOf(final Path log) throws IOException {
+    private static ForkDetails detailsOf(final JsonNode run, final JsonNode secondary, final List<String> remarks) {
+        final Map<String, List<Double>> methods = new TreeMap<>();
+        final Map<String, Double> counters = new TreeMap<>();
+        secondary.fieldNames().forEachRemaining(label -> {
+            final String name = label.substring(label.lastIndexOf('.') + 1);
+            if (label.startsWith(DetailProfiler.OWN + DetailProfiler.METHOD)) {
+                methods.put(name, values(secondary, DetailProfiler.METHOD + name));
+            } else if (label.startsWith(DetailProfiler.OWN + DetailProfiler.COUNTER)) {
+                counters.put(name, round(secondary.path(label).path("score").asDouble()));
+            }
+        });
+        return new ForkDetails(
+                values(secondary, DetailProfiler.OPERATIONS),
+                methods,
+                counters,
+                ForkDetails.Fixtures.values()[(int) value(secondary, DetailProfiler.FIXTURES, 0)],
+                run.path("mode").asText().equals(ForkPlan.Mode.SINGLE_SHOT.jmhName()),
+                remarks);
+    }
+
+    static List<Double> warmupOf(final Path log) throws IOException {
         final List<Double> values = new ArrayList<>();
         for (final String line : ForeignText.lines(log)) {
             final Matcher matcher = WARMUP.matcher(line);
@@ -86,12 +111,21 @@ record ForkResult(
     }
 
     private static double value(final JsonNode secondary, final String name, final int iteration) {
-        return round(
-                secondary.path(name).path("rawData").path(0).path(iteration).asDouble());
+        return round(raw(secondary, name).path(iteration).asDouble());
+    }
+
+    private static List<Double> values(final JsonNode secondary, final String name) {
+        return IntStream.range(0, raw(secondary, name).size())
+                .mapToObj(i -> value(secondary, name, i))
+                .toList();
+    }
+
+    private static JsonNode raw(final JsonNode secondary, final String name) {
+        return secondary.path(DetailProfiler.OWN + name).path("rawData").path(0);
     }
 
     private static @Nullable Double told(final JsonNode secondary, final String name, final int iteration) {
-        return secondary.has(name) ? value(secondary, name, iteration) : null;
+        return secondary.has(DetailProfiler.OWN + name) ? value(secondary, name, iteration) : null;
     }
 
     private static double[] timesOf(final JsonNode primary) {
@@ -134,19 +168,20 @@ record ForkResult(
         return histogram;
     }
 
-    private static Map<String, Double> percentilesOf(final Histogram histogram) {
+    private static Map<String, Double> percentilesOf(
+            final Histogram histogram, final JsonNode secondary, final ForkDetails details) {
         final Map<String, Double> values = new LinkedHashMap<>();
-        values.put("p50", (double) histogram.getValueAtPercentile(50));
-        values.put("p99", (double) histogram.getValueAtPercentile(99));
-        values.put("p99.9", (double) histogram.getValueAtPercentile(99.9));
+        for (final String name : List.of("p50", "p99", "p99.9")) {
+            final double percent = Double.parseDouble(name.substring(1));
+            values.put(name, (double) histogram.getValueAtPercentile(percent));
+            for (final String method : details.methods().keySet()) {
+                final JsonNode own = secondary.path(method).path("scorePercentiles");
+                values.put(
+                        method + " " + name, own.path(Double.toString(percent)).asDouble());
+            }
+        }
         values.put("max", (double) histogram.getMaxValue());
         return values;
-    }
-
-    private static String encode(final Histogram histogram) {
-        final ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
-        final int length = histogram.encodeIntoCompressedByteBuffer(buffer);
-        return Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
     }
 
     /** Rounds to six significant digits, which is more precision than any of these values needs. */

@@ -9,10 +9,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +35,18 @@ public final class ForkRunner {
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);
+    /** A single shot has no planned duration. It gets JMH's default time limit. */
+    private static final Duration SHOT_PATIENCE = Duration.ofMinutes(10);
+
     private static final int STOP_SECONDS = 15;
     private static final int TOLD_LINES = 12;
     private static final double MS_PER_SECOND = 1e3;
     private static final double NS_PER_SECOND = 1e9;
 
-    private static final List<String> SCORED =
-            List.of(PressureProfiler.class.getName(), AllocationProfiler.class.getName());
+    private static final List<String> SCORED = List.of(
+            DetailProfiler.class.getName(),
+            PressureProfiler.class.getName() + ":" + DetailProfiler.OWN,
+            AllocationProfiler.class.getName());
 
     private final ForkCommand command;
     private final Path scratch;
@@ -42,7 +54,14 @@ public final class ForkRunner {
     private final Random random = new Random();
 
     private final Duration morePatience;
+    private final Set<ForkPlan> tried = new HashSet<>();
+    /** The benchmarks whose forks cannot exist at the same time. */
+    private final Map<ForkPlan, Apart> apart = new HashMap<>();
+
     private boolean hung;
+
+    /** The order of forks that run one after the other, and the reason for the reader. */
+    private record Apart(FairOrder<Arm> order, String remark) {}
 
     /**
      * Creates a runner.
@@ -55,7 +74,7 @@ public final class ForkRunner {
     }
 
     /**
-     * Creates a runner. A started fork counts as stuck if the runner must wait for it longer than a time limit. The limit is ten times the
+     * Creates a runner. A fork counts as stuck if the runner must wait for it longer than a time limit. The limit is ten times the
      * fork's planned duration, plus {@code morePatience}.
      */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
@@ -67,6 +86,9 @@ public final class ForkRunner {
     /**
      * Runs one fork of each arm at the same time. Their iterations take turns.
      *
+     * <p>A benchmark may need a file or a port for itself. So if its first forks fail, they are repeated one after the other. If that succeeds,
+     * all its forks run in this way.
+     *
      * @param block number of the block
      * @param order position of the first of these forks in the comparison
      * @return one record per arm, in the order of the arms
@@ -75,7 +97,46 @@ public final class ForkRunner {
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        return run(contest, block, order, SCORED);
+        final Apart known = apart.get(contest.plan());
+        if (known != null) {
+            return runApart(contest, block, order, known);
+        }
+        final List<ForkRecord> together = run(contest, block, order, SCORED, List.of());
+        final Optional<String> failure = firstFailure(together);
+        if (!tried.add(contest.plan()) || failure.isEmpty() || together.size() == 1) {
+            return together;
+        }
+        final Apart attempt = new Apart(
+                new FairOrder<>(random),
+                "the forks ran one after the other, which is less precise, because they failed side by side: "
+                        + failure.get().split(" \\| ", 2)[0]);
+        final boolean hungTogether = hung;
+        final List<ForkRecord> alone = runApart(contest, block, order, attempt);
+        if (firstFailure(alone).isPresent()) {
+            hung = hungTogether;
+            return together;
+        }
+        apart.put(contest.plan(), attempt);
+        return alone;
+    }
+
+    private List<ForkRecord> runApart(final Contest contest, final int block, final int order, final Apart how)
+            throws IOException, InterruptedException {
+        final List<ForkRecord> records = new ArrayList<>();
+        for (final Arm arm : how.order().next(contest.arms())) {
+            final int position = order + contest.arms().indexOf(arm);
+            records.addAll(
+                    run(new Contest(contest.plan(), List.of(arm)), block, position, SCORED, List.of(how.remark())));
+            if (hung) {
+                break;
+            }
+        }
+        records.sort(Comparator.comparingInt(ForkRecord::order));
+        return records;
+    }
+
+    private static Optional<String> firstFailure(final List<ForkRecord> forks) {
+        return forks.stream().flatMap(fork -> Stream.ofNullable(fork.failure())).findFirst();
     }
 
     /**
@@ -87,7 +148,8 @@ public final class ForkRunner {
      */
     public ForkRecord runProfiled(final Arm arm, final ForkPlan plan, final String profiler)
             throws IOException, InterruptedException {
-        return run(new Contest(plan, List.of(arm)), 0, 0, List.of(profiler)).get(0);
+        return run(new Contest(plan, List.of(arm)), 0, 0, List.of(profiler), List.of())
+                .get(0);
     }
 
     /** Returns whether a fork of the latest run did not end in time. In that case, all forks of that run were killed. */
@@ -115,7 +177,12 @@ public final class ForkRunner {
         Files.deleteIfExists(log(0));
     }
 
-    private List<ForkRecord> run(final Contest contest, final int block, final int order, final List<String> profilers)
+    private List<ForkRecord> run(
+            final Contest contest,
+            final int block,
+            final int order,
+            final List<String> profilers,
+            final List<String> remarks)
             throws IOException, InterruptedException {
         final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         final long startNs = System.nanoTime();
@@ -126,9 +193,9 @@ public final class ForkRunner {
             for (int number = 0; number < contest.arms().size(); number++) {
                 processes.add(start(contest, number, turns.seat(number), profilers));
             }
-            final int patienceMs = patienceMs(contest.plan(), morePatience);
+            final int patienceMs = patienceMs(contest.plan());
             try {
-                turns.call(processes, patienceMs(contest.plan(), MORE_PATIENCE), patienceMs);
+                turns.call(processes, patienceMs);
                 for (int number = 0; number < processes.size(); number++) {
                     failures.add(failure(processes.get(number), patienceMs, log(number)));
                 }
@@ -149,7 +216,7 @@ public final class ForkRunner {
         for (int number = 0; number < processes.size(); number++) {
             final String failure = failures.get(number);
             final ForkResult result =
-                    failure == null ? ForkResult.read(json(number), log(number)) : ForkResult.failed(failure);
+                    failure == null ? result(contest.plan(), number, remarks) : ForkResult.failed(failure);
             records.add(new ForkRecord(
                     ForkRecord.SCHEMA_VERSION,
                     block,
@@ -165,9 +232,20 @@ public final class ForkRunner {
                     result.iterations(),
                     result.percentiles(),
                     result.histogram(),
-                    result.failure()));
+                    result.failure(),
+                    result.details()));
         }
         return records;
+    }
+
+    private ForkResult result(final ForkPlan plan, final int number, final List<String> known) throws IOException {
+        final List<String> remarks = new ArrayList<>(known);
+        if (plan.mostWarmups() > 0 && ForkResult.warmupOf(log(number)).size() >= plan.mostWarmups()) {
+            remarks.add(
+                    "in some forks, the compiler or the speed had not settled when the warm-up reached its limit: iterations="
+                            + plan.mostWarmups() + "; more warm-up iterations raise the limit");
+        }
+        return ForkResult.read(json(number), log(number), remarks.toArray(new String[0]));
     }
 
     private Path json(final int number) {
@@ -187,7 +265,8 @@ public final class ForkRunner {
                 .start();
     }
 
-    private static int patienceMs(final ForkPlan plan, final Duration more) {
+    private int patienceMs(final ForkPlan plan) {
+        final Duration more = plan.mode() == ForkPlan.Mode.SINGLE_SHOT ? SHOT_PATIENCE : morePatience;
         return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + more.toMillis());
     }
 

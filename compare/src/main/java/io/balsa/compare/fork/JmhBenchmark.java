@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param prepended JVM flags that come first: {@code @Fork(jvmArgsPrepend)}
  * @param own JVM flags that replace the inherited ones: {@code @Fork(jvmArgs)}; {@code null} if there are none
  * @param appended JVM flags that come last: {@code @Fork(jvmArgsAppend)}
+ * @param suffix the mode that the annotations request, as the suffix of a name; see {@link BenchmarkChoice}
  */
 public record JmhBenchmark(
         String name,
         Map<String, List<String>> parameters,
         List<String> prepended,
         @Nullable List<String> own,
-        List<String> appended) {
+        List<String> appended,
+        String suffix) {
 
     /** Returns the JVM flags in JMH's order: {@code prepended}, {@code own} (or {@code inherited} if that is null), {@code appended}. */
     List<String> jvmArguments(final List<String> inherited) {
@@ -44,6 +46,7 @@ public record JmhBenchmark(
         out.writeBoolean(own != null);
         write(out, own == null ? List.of() : own);
         write(out, appended);
+        out.writeUTF(suffix);
     }
 
     static JmhBenchmark read(final DataInputStream in) throws IOException {
@@ -55,7 +58,7 @@ public record JmhBenchmark(
         final List<String> prepended = texts(in);
         final boolean hasOwn = in.readBoolean();
         final List<String> own = texts(in);
-        return new JmhBenchmark(name, parameters, prepended, hasOwn ? own : null, texts(in));
+        return new JmhBenchmark(name, parameters, prepended, hasOwn ? own : null, texts(in), in.readUTF());
     }
 
     static void write(final DataOutputStream out, final List<String> texts) throws IOException {

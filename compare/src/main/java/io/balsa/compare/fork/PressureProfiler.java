@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -22,7 +22,8 @@ import org.openjdk.jmh.results.ScalarResult;
 /**
  * Measures for each iteration how much processor time it used, and how busy the machine was.
  *
- * <p>Processor time is the sum over all threads of the JVM except the JIT compilers. So it includes the benchmark's threads, the garbage
+ * <p>Processor time is the sum over all threads of the JVM except the JIT compilers and JMH's own.
+ * So it includes the benchmark's threads, the garbage
  * collector and their helpers. It does not include the time in which other processes had the processor. On a shared machine, it therefore varies
  * less than wall time. Pressure is the share of the time in which threads waited for a processor or a disk (Linux's pressure stall information).
  * It is omitted if the kernel does not report it. Steal is processor time that the host of a virtual machine did not provide.
@@ -57,12 +58,18 @@ public final class PressureProfiler implements InternalProfiler {
     private static final double NS_PER_US = 1e3;
     private static final long NOT_TOLD = -1;
 
+    private final String prefix;
     private long startNs;
     private ThreadCounts start = new ThreadCounts();
     private long startCpuStallUs;
     private long startIoStallUs;
     private long startSleeps;
     private long[] startTicks = new long[LAST_FIELD];
+
+    /** Creates the profiler. JMH passes the profiler's option, which becomes the prefix of the names of all results. */
+    public PressureProfiler(final String prefix) {
+        this.prefix = prefix;
+    }
 
     @Override
     public String getDescription() {
@@ -71,7 +78,7 @@ public final class PressureProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
-        start = schedules();
+        start = schedules(benchmark);
         startTicks = ticks();
         startCpuStallUs = stallUs("cpu");
         startIoStallUs = stallUs("io");
@@ -88,18 +95,12 @@ public final class PressureProfiler implements InternalProfiler {
         final long cpuStallUs = stallUs("cpu");
         final long ioStallUs = stallUs("io");
         final double steal = stealBetween(startTicks, ticks());
-        final List<Schedule> given = between(start, schedules());
+        final List<long[]> given = schedules(benchmark).since(start);
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
-        results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // Sum only the busiest threads, which come first in the list. They are assumed to be the benchmark's threads.
-        results.add(scalar(
-                QUEUED,
-                given.stream()
-                                .limit(benchmark.getThreads())
-                                .mapToDouble(Schedule::queuedNs)
-                                .sum()
-                        / operations));
+        results.add(scalar(CPU, given.stream().mapToDouble(ns -> (double) ns[0]).sum() / operations));
+        results.add(
+                scalar(QUEUED, given.stream().mapToDouble(ns -> (double) ns[1]).sum() / operations));
         results.add(scalar(SLEEPS, sleeps / operations));
         results.add(scalar(STEAL, steal));
         if (cpuStallUs != NOT_TOLD) {
@@ -111,8 +112,8 @@ public final class PressureProfiler implements InternalProfiler {
         return results;
     }
 
-    private static ScalarResult scalar(final String name, final double value) {
-        return new ScalarResult(name, value, "", AggregationPolicy.AVG);
+    private ScalarResult scalar(final String name, final double value) {
+        return new ScalarResult(prefix + name, value, "", AggregationPolicy.AVG);
     }
 
     private static double stealBetween(final long[] from, final long[] to) {
@@ -123,30 +124,15 @@ public final class PressureProfiler implements InternalProfiler {
         return all == 0 ? 0 : (double) (to[STEAL_FIELD] - from[STEAL_FIELD]) / all;
     }
 
-    /** Scheduler statistics of a thread: how long it ran, and how long it waited for a processor. */
-    private record Schedule(long ranNs, long queuedNs) {
-        private long wantedNs() {
-            return ranNs + queuedNs;
-        }
-    }
-
-    /**
-     * Returns how much the statistics of each thread have increased. The thread that ran or was ready to run for the longest time comes first.
-     */
-    private static List<Schedule> between(final ThreadCounts before, final ThreadCounts after) {
-        return after.since(before).stream()
-                .map(counts -> new Schedule(counts[0], counts[1]))
-                .sorted(Comparator.comparingLong(Schedule::wantedNs).reversed())
-                .toList();
-    }
-
-    /** Returns the two counters of a {@link Schedule} for all threads. The counters of JIT compiler threads are reported as 0. */
-    private static ThreadCounts schedules() {
+    /** Returns the {@link #schedule} of all threads except the current one. */
+    private static ThreadCounts schedules(final BenchmarkParams benchmark) {
         final ThreadCounts all = new ThreadCounts();
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(TASKS)) {
+            final Path self = Files.readSymbolicLink(Path.of("/proc/thread-self"));
             for (final Path task : tasks) {
-                final Schedule schedule = schedule(task);
-                all.put(Long.parseLong(task.getFileName().toString()), schedule.ranNs(), schedule.queuedNs());
+                if (!self.endsWith(task.getFileName())) {
+                    all.put(Long.parseLong(task.getFileName().toString()), schedule(task, benchmark));
+                }
             }
         } catch (final IOException e) {
             return new ThreadCounts();
@@ -154,17 +140,20 @@ public final class PressureProfiler implements InternalProfiler {
         return all;
     }
 
-    private static Schedule schedule(final Path task) {
+    /** Returns how long a thread ran, unless it is a compiler, and how long it waited for a processor, if it runs the benchmark. */
+    private static long[] schedule(final Path task, final BenchmarkParams benchmark) {
         try {
-            if (Files.readString(task.resolve("comm")).contains("CompilerThre")) {
-                return new Schedule(0, 0);
-            }
+            // Linux keeps only the first 15 bytes of a name.
+            final String name = new String(Files.readAllBytes(task.resolve("comm")), StandardCharsets.UTF_8).strip();
+            final boolean isWorker = name.contains(WORKER) || (benchmark.getBenchmark() + WORKER).startsWith(name);
             final String[] fields =
                     Files.readString(task.resolve("schedstat")).strip().split(" ", -1);
-            return new Schedule(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
+            return new long[] {
+                name.contains("CompilerThre") ? 0 : Long.parseLong(fields[0]), isWorker ? Long.parseLong(fields[1]) : 0
+            };
         } catch (final IOException e) {
             // The thread has ended since the list was read.
-            return new Schedule(0, 0);
+            return new long[2];
         }
     }
 

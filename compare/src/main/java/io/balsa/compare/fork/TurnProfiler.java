@@ -2,6 +2,9 @@ package io.balsa.compare.fork;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Collection;
@@ -19,6 +22,8 @@ import org.openjdk.jmh.results.Result;
  * <p>This profiler must be the first in JMH's command line. JMH then starts this profiler before the others, and stops it after them. So no
  * other profiler measures the waiting time.
  *
+ * <p>The warm-up of all forks gets one more iteration as long as one fork has not {@linkplain Settling settled}, up to a limit.
+ *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */
 public final class TurnProfiler implements InternalProfiler {
@@ -29,8 +34,22 @@ public final class TurnProfiler implements InternalProfiler {
     static final int GO = 2;
     static final int DONE = 3;
     static final int ROUND_OVER = 4;
+    /** Replaces {@link #DONE} and {@link #ROUND_OVER} if the warm-up must go on. */
+    static final int WARM_ON = 5;
 
+    private static final double NS_PER_MS = 1e6;
+
+    private final Settling settling = new Settling();
+    private final int mostWarmups;
     private @Nullable Socket turns;
+    private int iterations;
+    private long startNs;
+    private long compiledMs;
+
+    /** Creates the profiler. JMH passes the limit for the number of warm-up iterations as text. */
+    public TurnProfiler(final String mostWarmups) {
+        this.mostWarmups = Integer.parseInt(mostWarmups);
+    }
 
     @Override
     public String getDescription() {
@@ -42,7 +61,8 @@ public final class TurnProfiler implements InternalProfiler {
         try {
             final Socket connected = connected();
             connected.getOutputStream().write(READY);
-            await(GO, connected);
+            await(connected);
+            startNs = System.nanoTime();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -53,18 +73,54 @@ public final class TurnProfiler implements InternalProfiler {
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
         try {
             final Socket connected = connected();
-            connected.getOutputStream().write(DONE);
-            await(ROUND_OVER, connected);
+            connected.getOutputStream().write(needsMoreWarmup(benchmark.getWarmup(), result) ? WARM_ON : DONE);
+            if (await(connected) == WARM_ON) {
+                extend(benchmark.getWarmup());
+            }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
         return List.of();
     }
 
-    private static void await(final int expected, final Socket turns) throws IOException {
-        if (turns.getInputStream().read() != expected) {
+    private boolean needsMoreWarmup(final IterationParams warmup, final IterationResult result) {
+        iterations++;
+        if (iterations > warmup.getCount()
+                || iterations >= mostWarmups
+                || result.getRawPrimaryResults().isEmpty()) {
+            return false;
+        }
+        final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        final long beforeMs = compiledMs;
+        compiledMs = compiler != null && compiler.isCompilationTimeMonitoringSupported()
+                ? compiler.getTotalCompilationTime()
+                : 0;
+        settling.add(result.getPrimaryResult().getScore(), (System.nanoTime() - startNs) / NS_PER_MS, (double)
+                (compiledMs - beforeMs));
+        return iterations == warmup.getCount() && !settling.isSettled();
+    }
+
+    /** Adds an iteration. JMH has no API for this, but it reads the count again before each iteration. */
+    private static void extend(final IterationParams warmup) {
+        for (Class<?> type = warmup.getClass(); type != null; type = type.getSuperclass()) {
+            try {
+                final Field count = type.getDeclaredField("count");
+                count.setAccessible(true);
+                count.setInt(warmup, warmup.getCount() + 1);
+                return;
+            } catch (final ReflectiveOperationException e) {
+                continue; // The class that declares the field depends on the version of JMH.
+            }
+        }
+        throw new IllegalStateException("cannot extend the warm-up with this JMH and JVM: expected=JMH 1.21 to 1.37");
+    }
+
+    private static int await(final Socket turns) throws IOException {
+        final int message = turns.getInputStream().read();
+        if (message < 0) {
             throw new IllegalStateException("the comparison that this fork belongs to has ended");
         }
+        return message;
     }
 
     private Socket connected() throws IOException {

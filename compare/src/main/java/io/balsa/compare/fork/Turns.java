@@ -74,12 +74,11 @@ final class Turns implements AutoCloseable {
      * Runs rounds until all forks have ended.
      *
      * @param forks the processes, in the order of their numbers
-     * @param startMs maximum time until a fork is ready for its first iteration
      * @param patienceMs maximum time to wait for the next message from a fork
      * @throws SilentForkException if a fork sent nothing for that time
      */
-    void call(final List<Process> forks, final int startMs, final int patienceMs) throws IOException {
-        final List<Seat> waiting = seated(forks, startMs, patienceMs);
+    void call(final List<Process> forks, final int patienceMs) throws IOException {
+        final List<Seat> waiting = seated(forks, patienceMs);
         try {
             while (!waiting.isEmpty()) {
                 round(waiting);
@@ -93,16 +92,17 @@ final class Turns implements AutoCloseable {
 
     private void round(final List<Seat> waiting) throws IOException {
         for (final Seat fork : List.copyOf(waiting)) {
-            endUnless(TurnProfiler.READY, fork, waiting);
+            next(fork, waiting);
         }
+        boolean warmsOn = false;
         for (final Seat fork : order.next(waiting)) {
             tell(TurnProfiler.GO, fork);
-            endUnless(TurnProfiler.DONE, fork, waiting);
+            warmsOn |= next(fork, waiting) == TurnProfiler.WARM_ON;
         }
         // Let the forks continue only after the whole round. Otherwise the work that one fork does between its
         // iterations would disturb the iteration of another fork.
         for (final Seat fork : waiting) {
-            tell(TurnProfiler.ROUND_OVER, fork);
+            tell(warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER, fork);
         }
     }
 
@@ -115,12 +115,14 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    /** Reads the next message of a fork. Any message other than {@code expected} means that the fork has ended, so the fork is removed. */
-    private static void endUnless(final int expected, final Seat fork, final List<Seat> waiting) throws IOException {
-        if (heard(fork) != expected) {
+    /** Returns the next message of a fork. If the fork has ended, it is removed. */
+    private static int next(final Seat fork, final List<Seat> waiting) throws IOException {
+        final int message = heard(fork);
+        if (message < 0) {
             waiting.remove(fork);
             fork.socket().close();
         }
+        return message;
     }
 
     private static int heard(final Seat fork) throws IOException {
@@ -135,11 +137,11 @@ final class Turns implements AutoCloseable {
     }
 
     /** Waits until every fork has connected or ended. */
-    private List<Seat> seated(final List<Process> forks, final int startMs, final int patienceMs) throws IOException {
+    private List<Seat> seated(final List<Process> forks, final int patienceMs) throws IOException {
         final @Nullable Seat[] seats = new Seat[forks.size()];
         final long startNs = System.nanoTime();
         for (int missing = firstMissing(forks, seats); missing >= 0; missing = firstMissing(forks, seats)) {
-            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(startMs)) {
+            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
                 for (final Seat seat : seats) {
                     if (seat != null) {
                         seat.socket().close();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Pairs of forks. A pair has one fork of each arm. Both forks ran the same benchmark in the same block.
@@ -70,6 +71,37 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
         return fork.failure() == null
                 && !fork.iterations().isEmpty()
                 && fork.iterations().stream().allMatch(i -> i.time() > 0 && Double.isFinite(i.time()));
+    }
+
+    /** Returns these pairs, followed by the pairs of each method of a {@code @Group} that both arms have. */
+    public List<ForkPairs> withMethods() {
+        final List<ForkPairs> all = new ArrayList<>(List.of(this));
+        for (final String method : methods(armA, armB)) {
+            all.addAll(of(
+                    method(Stream.concat(armA.stream(), armB.stream()).toList(), method),
+                    armA.get(0).arm(),
+                    armB.get(0).arm()));
+        }
+        return all;
+    }
+
+    /** Returns the methods of a {@code @Group} that both arms have. All forks must have succeeded. */
+    public static List<String> methods(final List<ForkRecord> armA, final List<ForkRecord> armB) {
+        return armA.isEmpty() || armB.isEmpty()
+                ? List.of()
+                : armA.get(0).details().methods().keySet().stream()
+                        .filter(armB.get(0).details().methods()::containsKey)
+                        .toList();
+    }
+
+    /** Returns the results of one method of a {@code @Group}. */
+    public static List<ForkRecord> method(final List<ForkRecord> forks, final String name) {
+        return forks.stream().map(fork -> fork.method(name)).toList();
+    }
+
+    /** Returns whether all forks have a quantity, and there are enough pairs for an interval. */
+    public boolean canCompare(final Quantity quantity, final double confidence) {
+        return armA.size() >= SignedRank.fewestPairs(confidence) && quantity.isIn(armA) && quantity.isIn(armB);
     }
 
     /** Returns the number of forks that ran. */

@@ -19,7 +19,8 @@ public final class Gate {
     private Gate() {}
 
     /**
-     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark times single operations, the list also has
+     * Judges two arms that took turns. The result has one verdict per benchmark, and one per method of a {@code @Group}.
+     * If a benchmark times single operations, the list also has
      * verdicts on its percentiles, directly after the benchmark's verdict.
      */
     public static List<Verdict> paired(
@@ -29,7 +30,8 @@ public final class Gate {
         if (Starts.areIn(forks)) {
             return Starts.judge(compared, question);
         }
-        for (final ForkPairs pairs : compared) {
+        for (final ForkPairs pairs :
+                compared.stream().flatMap(whole -> whole.withMethods().stream()).toList()) {
             family.add(Judge.paired(pairs, question));
             family.addAll(TailVerdicts.paired(pairs, question));
         }
@@ -53,6 +55,14 @@ public final class Gate {
             if (!then.isEmpty() && !now.isEmpty()) {
                 family.add(Judge.unpaired(key, then, now, question, history));
                 family.addAll(TailVerdicts.unpaired(key, measured(then), measured(now), question, history));
+                for (final String name : ForkPairs.methods(measured(then), measured(now))) {
+                    family.add(Judge.unpaired(
+                            key + " " + name,
+                            ForkPairs.method(then, name),
+                            ForkPairs.method(now, name),
+                            question,
+                            history));
+                }
             }
         }
         return judge(family, question).stream()

@@ -3,6 +3,7 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the {@link Question} for one benchmark, and gives the reasons. */
@@ -40,8 +41,11 @@ public final class Judge {
         final Metric other = metric.twin();
         final Estimate twin = other.isIn(armA) && other.isIn(armB) ? other.paired(pairs, question.confidence()) : null;
         final boolean hadTwoSpeeds = SharedSpeed.madeGroups(pairs, metric);
-        final Verdict verdict = decide(pairs.key(), metric, estimate, twin, question)
-                .doubted(Stability.defects(pairs, question.margin()));
+        final Verdict typical = decide(pairs.key(), metric, estimate, twin, question)
+                .doubted(metric == Metric.TOTAL_TIME ? List.of() : Stability.defects(pairs, question.margin()));
+        final Optional<Estimate> total = Bursts.objection(pairs, metric, typical.outcome(), question);
+        final Verdict verdict =
+                total.map(found -> byTotal(typical, found, question)).orElse(typical);
         final List<String> remarks = Stability.remarks(pairs.logRatios(metric), armA, armB);
         if (hadTwoSpeeds) {
             remarks.add("the speed of the machine changed, but this affected both forks of a pair equally");
@@ -52,7 +56,7 @@ public final class Judge {
         if (pairs.single() > 0) {
             remarks.add(pairs.single() + " forks without a partner are ignored");
         }
-        return advise(verdict, estimate, question, remarks);
+        return advise(verdict, total.orElse(estimate), question, remarks);
     }
 
     /**
@@ -92,9 +96,31 @@ public final class Judge {
         remarks.addAll(Stability.remarks(metric.logsOf(armB), armA, armB));
         remarks.add(spread.toString());
         remarks.addAll(failures);
-        return decide(key, metric, spread.widen(metric.unpaired(armA, armB, confidence), confidence), twin, question)
+        final Verdict typical =
+                decide(key, metric, spread.widen(metric.unpaired(armA, armB, confidence), confidence), twin, question);
+        final Estimate total = history.spread(key, Metric.WALL_TIME)
+                .widen(Metric.TOTAL_TIME.unpaired(armA, armB, confidence), confidence);
+        final boolean hasBursts = typical.outcome() != Outcome.REGRESSED
+                && question.answer(total) == Outcome.REGRESSED
+                && total.effect()
+                                - Metric.WALL_TIME
+                                        .unpaired(armA, armB, confidence)
+                                        .effect()
+                        > question.margin();
+        return (hasBursts ? byTotal(typical, total, question) : typical)
                 .doubted(Stability.defects(armA, armB, question.margin()))
                 .with(null, remarks);
+    }
+
+    /** Replaces a verdict on the typical iteration with the verdict on the total time. An unstable measurement stays unstable. */
+    private static Verdict byTotal(final Verdict typical, final Estimate total, final Question question) {
+        return typical.outcome() == Outcome.UNSTABLE
+                ? typical
+                : decide(typical.key(), Metric.TOTAL_TIME, total, null, question)
+                        .with(
+                                null,
+                                List.of("the difference comes in bursts; the typical " + typical.metric()
+                                        + " changed by " + typical.estimate()));
     }
 
     /** Returns the same question, but with a margin of at least 10%. Use it if the arms were measured at different times. */
@@ -121,7 +147,7 @@ public final class Judge {
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
         // If the verdict is based on processor time, check the wall time, too. Processor time does not show a short
         // wait that the new code has added.
-        if (twin == null || metric == Metric.WALL_TIME) {
+        if (twin == null || metric != Metric.PROCESSOR_TIME) {
             return verdict;
         }
         final Outcome other = question.answer(twin);

@@ -1,27 +1,21 @@
 package io.balsa.compare.verdict;
 
+import io.balsa.compare.fork.ForkDetails.Fixtures;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 import org.apache.commons.statistics.descriptive.Quantile;
 
-/** The time by which forks are compared: wall time or processor time. Less is better. */
+/** The time by which forks are compared. Less is better. */
 public enum Metric implements Quantity {
     /** The time that a caller waits. It includes locks, disks, and disturbances by other processes. */
-    WALL_TIME("wall time", "time") {
-        @Override
-        double of(final ForkRecord.Iteration iteration) {
-            return iteration.time();
-        }
-    },
+    WALL_TIME("wall time", "time"),
     /** The time that the fork's threads spent on a processor. It does not include the time in which other processes had the processor. */
-    PROCESSOR_TIME("processor time", "cpu") {
-        @Override
-        double of(final ForkRecord.Iteration iteration) {
-            return iteration.cpu();
-        }
-    };
+    PROCESSOR_TIME("processor time", "cpu"),
+    /** The wall time of all iterations, divided by all their operations. The other metrics are medians, which ignore {@link Bursts}. */
+    TOTAL_TIME("total time", "total");
 
     /**
      * Minimum ratio of processor time to wall time for code that never waits. The 75th percentile of this ratio over the forks is compared
@@ -43,7 +37,9 @@ public enum Metric implements Quantity {
         this.figure = figure;
     }
 
-    abstract double of(ForkRecord.Iteration iteration);
+    double of(final ForkRecord.Iteration iteration) {
+        return this == PROCESSOR_TIME ? iteration.cpu() : iteration.time();
+    }
 
     /**
      * Selects the metric for two arms, before they are compared.
@@ -55,14 +51,22 @@ public enum Metric implements Quantity {
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
      * machine, too. But old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks:
      * it takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
+     *
+     * <p>Processor time includes fixtures, and cannot be divided among the methods of a group. Such benchmarks get the wall time. Single shots
+     * get the total time, because their slow first calls are part of what they measure.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
+        if (!armB.isEmpty() && armB.get(0).details().singleShot()) {
+            return TOTAL_TIME;
+        }
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;
     }
 
     private static boolean computes(final List<ForkRecord> forks) {
         final double[] shares = forks.stream().mapToDouble(Metric::shareOf).toArray();
-        if (shares.length == 0) {
+        if (shares.length == 0
+                || forks.get(0).details().fixtures() != Fixtures.NONE
+                || !forks.get(0).details().methods().isEmpty()) {
             return false;
         }
         final double share = Quantile.withDefaults().evaluate(shares, 0.75);
@@ -88,11 +92,26 @@ public enum Metric implements Quantity {
         return this == WALL_TIME ? PROCESSOR_TIME : WALL_TIME;
     }
 
-    /** Returns the logarithm of the median time of a fork's iterations. */
+    /** Returns the logarithm of the time of a fork. */
     @Override
     public double logOf(final ForkRecord fork) {
+        if (this == TOTAL_TIME) {
+            return logOfTotal(fork, this::of);
+        }
         return Math.log(Median.withDefaults()
                 .evaluate(fork.iterations().stream().mapToDouble(this::of).toArray()));
+    }
+
+    /** Returns the logarithm of a cost per operation, over all operations of a fork. */
+    static double logOfTotal(final ForkRecord fork, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
+        double cost = 0;
+        double operations = 0;
+        for (int i = 0; i < fork.iterations().size(); i++) {
+            cost += fork.operations(i)
+                    * perOperation.applyAsDouble(fork.iterations().get(i));
+            operations += fork.operations(i);
+        }
+        return Math.log(cost / operations);
     }
 
     /**
@@ -103,7 +122,7 @@ public enum Metric implements Quantity {
     @Override
     public double logRatio(final ForkRecord one, final ForkRecord other) {
         final int rounds = one.iterations().size();
-        if (rounds != other.iterations().size()) {
+        if (this == TOTAL_TIME || rounds != other.iterations().size()) {
             return logOf(other) - logOf(one);
         }
         return Median.withDefaults()

@@ -7,7 +7,8 @@ import java.util.Arrays;
  * then rarely change a verdict.
  *
  * <p>The decision uses only the width of an interval, not its position. Stopping as soon as the result looks good would increase the error
- * rate. Stopping as soon as the result is precise does not have this problem; {@code ErrorRatesTest} checks this.
+ * rate. Stopping as soon as the result is precise does not have this problem; {@code ErrorRatesTest} checks this. A benchmark also goes on while
+ * {@link Bursts} are suspected but not proven.
  */
 public final class Precision {
     /** Minimum number of pairs of forks. With fewer pairs, even the width of the interval is uncertain. */
@@ -17,10 +18,17 @@ public final class Precision {
 
     /** Returns whether the result is precise enough, so that more forks are not needed. */
     public static boolean suffices(final ForkPairs pairs, final Question question) {
+        return pairs.withMethods().stream().allMatch(part -> isKnown(part, question));
+    }
+
+    private static boolean isKnown(final ForkPairs pairs, final Question question) {
+        final Metric metric = Metric.choose(pairs.armA(), pairs.armB());
         return pairs.armA().size() >= FEWEST_PAIRS
-                && isSharp(pairs, Metric.choose(pairs.armA(), pairs.armB()), question)
+                && isSharp(pairs, metric, question)
+                && Bursts.objection(pairs, metric, Outcome.EQUIVALENT, question).stream()
+                        .allMatch(total -> question.answer(total).isChange())
                 && Arrays.stream(Percentile.values())
-                        .filter(percentile -> percentile.isIn(pairs.armA()) && percentile.isIn(pairs.armB()))
+                        .filter(percentile -> pairs.canCompare(percentile, question.confidence()))
                         .allMatch(percentile -> isSharp(pairs, percentile, question));
     }
 

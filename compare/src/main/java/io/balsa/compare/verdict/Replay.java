@@ -168,7 +168,8 @@ public final class Replay {
                             .toList(),
                     slower(fork.percentiles(), slowdown),
                     null,
-                    null));
+                    null,
+                    fork.details()));
         }
     }
 

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
@@ -47,27 +49,22 @@ final class Sleeps {
                 .mapToDouble(pair -> after[pair] - before[pair])
                 .toArray();
         return Median.withDefaults().evaluate(before) < LEAST_PER_SECOND
-                && SignedRank.of(more, CONFIDENCE).low() > LEAST_PER_SECOND;
+                && SignedRank.of(more, CONFIDENCE).low() > LEAST_PER_SECOND
+                && TimedCost.explains(perOperation(pairs.armB()), pairs.armA(), pairs.armB(), Sleeps::of);
     }
 
     private static boolean isCounted(final ForkPairs pairs) {
-        return IntStream.range(0, pairs.armA().size())
-                .allMatch(pair -> isCounted(pairs.armA().get(pair))
-                        && isCounted(pairs.armB().get(pair)));
+        return Stream.concat(pairs.armA().stream(), pairs.armB().stream())
+                .flatMap(fork -> fork.iterations().stream())
+                .allMatch(iteration -> iteration.sleeps() != null);
     }
 
-    private static boolean isCounted(final ForkRecord fork) {
-        return fork.iterations().stream().allMatch(iteration -> iteration.sleeps() != null);
+    private static double of(final ForkRecord.Iteration iteration) {
+        return Objects.requireNonNull(iteration.sleeps());
     }
 
     private static double[] perSecond(final List<ForkRecord> forks) {
-        return forks.stream()
-                .mapToDouble(fork -> fork.iterations().stream()
-                        .mapToDouble(iteration ->
-                                Objects.requireNonNull(iteration.sleeps()) / iteration.time() * NS_PER_SECOND)
-                        .average()
-                        .orElse(0))
-                .toArray();
+        return means(forks, iteration -> of(iteration) / iteration.time() * NS_PER_SECOND);
     }
 
     private static String reason(final ForkPairs pairs) {
@@ -75,13 +72,20 @@ final class Sleeps {
                 Locale.ROOT,
                 "the benchmark did not sleep before, but now sleeps %.3g times per 1,000 operations;"
                         + " the operations that sleep take longer",
-                1_000 * Median.withDefaults().evaluate(perOperation(pairs.armB())));
+                1_000 * perOperation(pairs.armB()));
     }
 
-    private static double[] perOperation(final List<ForkRecord> forks) {
+    private static double perOperation(final List<ForkRecord> forks) {
+        return Median.withDefaults().evaluate(means(forks, Sleeps::of));
+    }
+
+    /** Returns the mean of each fork, without the iterations that contain the setup and the tear-down of the whole trial. */
+    private static double[] means(final List<ForkRecord> forks, final ToDoubleFunction<ForkRecord.Iteration> value) {
         return forks.stream()
                 .mapToDouble(fork -> fork.iterations().stream()
-                        .mapToDouble(iteration -> Objects.requireNonNull(iteration.sleeps()))
+                        .limit(Math.max(1, fork.iterations().size() - 1))
+                        .skip(fork.warmup().isEmpty() && fork.iterations().size() > 2 ? 1 : 0)
+                        .mapToDouble(value)
                         .average()
                         .orElse(0))
                 .toArray();

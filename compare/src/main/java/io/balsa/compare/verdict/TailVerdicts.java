@@ -15,9 +15,7 @@ final class TailVerdicts {
     static List<Verdict> paired(final ForkPairs pairs, final Question asked) {
         final List<Verdict> verdicts = new ArrayList<>();
         for (final Percentile percentile : Percentile.values()) {
-            if (pairs.armA().size() >= SignedRank.fewestPairs(asked.confidence())
-                    && percentile.isIn(pairs.armA())
-                    && percentile.isIn(pairs.armB())) {
+            if (pairs.canCompare(percentile, asked.confidence())) {
                 final Estimate estimate = percentile.paired(pairs, asked.confidence());
                 final Question question = percentile.ask(asked);
                 final Verdict verdict =

@@ -14,7 +14,8 @@
  *     UNSTABLE              there are too few forks, or the effect changes during the measurement
  * </pre>
  *
- * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
+ * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. The check
+ * of the total time ({@link io.balsa.compare.verdict.Bursts}) adds up to 0.5%. If the
  * code is slower by more than the margin, the probability that the code passes is at most 2.5%. With many benchmarks,
  * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment so that the limit of 2.5% for identical code still holds. If a comparison is
  * continued, it is judged again. Each judgement is called a look, and has half the error rate of the previous look. The total error rate of

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -41,7 +42,7 @@ class AllocationChangeTest {
     }
 
     private static Outcome outcome(final List<ForkRecord> armA, final List<ForkRecord> armB) {
-        return AllocationChange.of("b", armA, armB, 0.95).outcome();
+        return AllocationChange.of("b", armA, armB, 0.95, new ArrayList<>()).outcome();
     }
 
     @Test
@@ -59,8 +60,11 @@ class AllocationChangeTest {
         final List<ForkRecord> without = forks(80, 0, 10_000).subList(0, 4);
         final List<ForkRecord> with = forks(80, 24, 10_000).subList(0, 4);
 
-        assertThat(AllocationChange.of("b", without, with, 0.95).outcome()).isEqualTo(Outcome.REGRESSED);
-        assertThat(AllocationChange.of("b", without, with, 0.995).outcome())
+        assertThat(AllocationChange.of("b", without, with, 0.95, new ArrayList<>())
+                        .outcome())
+                .isEqualTo(Outcome.REGRESSED);
+        assertThat(AllocationChange.of("b", without, with, 0.995, new ArrayList<>())
+                        .outcome())
                 .as("by chance, one of ten looks like this")
                 .isEqualTo(Outcome.EQUIVALENT);
     }
@@ -76,7 +80,8 @@ class AllocationChangeTest {
         final List<ForkRecord> fast = forks(80_000, 0, 100_000);
         final List<ForkRecord> slow = forks(100_000, 0, 100_000);
 
-        assertThat(AllocationChange.of("b", fast, slow, 0.95).bytesB()).isGreaterThan(100);
+        assertThat(AllocationChange.of("b", fast, slow, 0.95, new ArrayList<>()).bytesB())
+                .isGreaterThan(100);
         assertThat(outcome(fast, slow)).isEqualTo(Outcome.EQUIVALENT);
         assertThat(outcome(slow, fast)).isEqualTo(Outcome.EQUIVALENT);
     }

@@ -41,7 +41,7 @@ class ComparisonTest {
     void shouldRunEnoughBlocksForAResultWhenTimeIsShort(final String benchmarks, final int blocks) {
         final ComparisonPlan plan = plan(benchmarks, 0.6);
 
-        assertThat(plan.fewestBlocks(Question.DEFAULT)).isEqualTo(blocks);
+        assertThat(plan.fewestBlocks(Question.DEFAULT, List.of())).isEqualTo(blocks);
         assertThat(plan.secondsAtMost()).isEqualTo(plan.secondsOf(2 * blocks));
         assertThat(plan(benchmarks, 600).secondsAtMost()).isEqualTo(600);
     }

@@ -18,7 +18,7 @@ class BenchmarkChoiceTest {
             benchmark("org.xml.Parser.parse", Map.of())));
 
     private static JmhBenchmark benchmark(final String name, final Map<String, List<String>> parameters) {
-        return new JmhBenchmark(name, parameters, List.of(), null, List.of());
+        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), "");
     }
 
     private List<String> find(final String wanted) {
@@ -80,7 +80,7 @@ class BenchmarkChoiceTest {
     @Test
     void shouldCombineFlagsAsJmhDoesWhenABenchmarkHasItsOwn() {
         final JmhBenchmark own =
-                new JmhBenchmark("a.B.c", Map.of(), List.of("-Da"), List.of("-Xmx64m"), List.of("-Db"));
+                new JmhBenchmark("a.B.c", Map.of(), List.of("-Da"), List.of("-Xmx64m"), List.of("-Db"), "");
 
         assertThat(own.jvmArguments(List.of("-Xmx1g"))).containsExactly("-Da", "-Xmx64m", "-Db");
         assertThat(benchmark("a.B.c", Map.of()).jvmArguments(List.of("-Xmx1g"))).containsExactly("-Xmx1g");

@@ -34,10 +34,10 @@ class ForkResultTest {
         final ForkResult result = read("""
             [{"primaryMetric": {"rawData": [[52.5, 53.5]]},
               "secondaryMetrics": {
-                "cpu": {"rawData": [[50.0, 51.0]]},
-                "cpuPressure": {"rawData": [[0.25, 0.5]]},
-                "allocated": {"rawData": [[0.001, 16.0]]},
-                "collections": {"rawData": [[0.0, 3.0]]}}}]
+                "versus.cpu": {"rawData": [[50.0, 51.0]]},
+                "versus.cpuPressure": {"rawData": [[0.25, 0.5]]},
+                "versus.allocated": {"rawData": [[0.001, 16.0]]},
+                "versus.collections": {"rawData": [[0.0, 3.0]]}}}]
             """, LOG);
 
         assertThat(result.failure()).isNull();

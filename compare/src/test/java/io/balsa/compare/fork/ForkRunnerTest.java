@@ -90,11 +90,14 @@ class ForkRunnerTest {
         assertThat(records).allSatisfy(record -> {
             assertThat(record.failure()).isNull();
             assertThat(record.block()).isEqualTo(4);
-            assertThat(record.warmup()).hasSize(WARMUP);
+            assertThat(record.warmup())
+                    .hasSizeBetween(WARMUP, ForkPlan.LONGEST_WARMUP * WARMUP)
+                    .hasSameSizeAs(records.get(0).warmup());
             assertThat(record.iterations()).hasSize(MEASURED);
         });
         final List<String> all = Files.readAllLines(directory.resolve("notes.txt"));
-        final List<String> notes = all.subList(0, 2 * 3 * (WARMUP + MEASURED));
+        final List<String> notes =
+                all.subList(0, 2 * 3 * (records.get(0).warmup().size() + MEASURED));
         assertThat(all.subList(notes.size(), all.size()))
                 .as("no fork ends before all have finished their last iteration")
                 .containsExactlyInAnyOrder("A leave", "B leave", "C leave");

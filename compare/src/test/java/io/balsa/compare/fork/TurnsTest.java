@@ -14,7 +14,7 @@ class TurnsTest {
         // This process waits for input and never ends by itself.
         final Process silent = new ProcessBuilder("cat").start();
         try (Turns turns = new Turns(new Random(1))) {
-            assertThatThrownBy(() -> turns.call(List.of(silent), 200, 60_000))
+            assertThatThrownBy(() -> turns.call(List.of(silent), 200))
                     .isInstanceOf(Turns.SilentForkException.class)
                     .hasMessage("the fork never began its first iteration");
         } finally {

@@ -4,9 +4,12 @@ import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.report.Format;
 import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.Percentile;
+import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Verdict;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
@@ -122,11 +126,45 @@ record Benchmark(
         if (verdict.key().equals(key)) {
             return OptionalDouble.of(median(arm, verdict.metric()));
         }
+        for (final String method : ForkPairs.methods(armA, armB)) {
+            final List<ForkRecord> own = ForkPairs.method(arm, method);
+            if ((verdict.key() + " ").startsWith(own.get(0).key() + " ")) {
+                final Quantity quantity = Stream.<Quantity>of(Percentile.values())
+                        .filter(one -> verdict.key().equals(own.get(0).key() + " " + one))
+                        .findFirst()
+                        .orElse(verdict.metric());
+                return OptionalDouble.of(Math.exp(quantity.level(own)));
+            }
+        }
         final Matcher percentile = PERCENTILE.matcher(verdict.key());
         return percentile.find() && hasLatencies(arm)
                 ? OptionalDouble.of(
                         (double) latencies(arm).getValueAtPercentile(Double.parseDouble(percentile.group(1))))
                 : OptionalDouble.empty();
+    }
+
+    /** Returns a row for each counter of the benchmark: its name, its median in each arm, and the change. */
+    List<List<String>> counters() {
+        return forks.stream()
+                .flatMap(fork -> fork.details().counters().keySet().stream())
+                .distinct()
+                .map(name -> {
+                    final double a = counter(armA, name);
+                    final double b = counter(armB, name);
+                    return List.of(
+                            name,
+                            Double.isNaN(a) ? Words.NONE : Format.digits(a),
+                            Double.isNaN(b) ? Words.NONE : Format.digits(b),
+                            b / a >= 0 ? Words.signed(Math.log(b / a)) : Words.NONE);
+                })
+                .toList();
+    }
+
+    private static double counter(final List<ForkRecord> forks, final String name) {
+        return Median.withDefaults()
+                .evaluate(forks.stream()
+                        .mapToDouble(fork -> fork.details().counters().getOrDefault(name, Double.NaN))
+                        .toArray());
     }
 
     /** Returns whether there is at least one fork, and all forks have recorded the latencies of single operations. */

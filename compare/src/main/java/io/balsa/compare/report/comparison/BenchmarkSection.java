@@ -9,8 +9,8 @@ import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
+import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
-import io.balsa.compare.verdict.SignedRank;
 import io.balsa.compare.verdict.Verdict;
 import io.balsa.compare.verdict.WarmUp;
 import java.util.ArrayList;
@@ -131,14 +131,24 @@ final class BenchmarkSection {
                 addPercentile(table, percentile);
             }
         }
+        benchmark.counters().forEach(row -> table.row(row.get(0), row.get(1), row.get(2), row.get(3), ""));
         return table;
     }
 
-    private static @Nullable Estimate estimate(final @Nullable Verdict verdict, final Metric metric) {
-        if (verdict == null) {
-            return null;
+    private @Nullable Estimate estimate(final @Nullable Verdict verdict, final Metric metric) {
+        if (verdict != null && verdict.metric() == metric) {
+            return verdict.estimate();
         }
-        return verdict.metric() == metric ? verdict.estimate() : verdict.twin();
+        return verdict != null && verdict.twin() != null && verdict.metric().twin() == metric
+                ? verdict.twin()
+                : paired(metric);
+    }
+
+    private @Nullable Estimate paired(final Quantity quantity) {
+        final ForkPairs pairs = benchmark.pairs();
+        return pairs != null && pairs.canCompare(quantity, Question.CONFIDENCE)
+                ? quantity.paired(pairs, Question.CONFIDENCE)
+                : null;
     }
 
     private String time(final List<ForkRecord> forks, final Metric metric) {
@@ -147,13 +157,7 @@ final class BenchmarkSection {
     }
 
     private void addPercentile(final Table table, final Percentile percentile) {
-        final ForkPairs pairs = benchmark.pairs();
-        final Estimate ratio = pairs == null
-                        || pairs.armA().size() < SignedRank.fewestPairs(Question.CONFIDENCE)
-                        || !percentile.isIn(pairs.armA())
-                        || !percentile.isIn(pairs.armB())
-                ? null
-                : percentile.paired(pairs, Question.CONFIDENCE);
+        final Estimate ratio = paired(percentile);
         table.row(
                 percentile.toString(),
                 latency(benchmark.armA(), percentile),

@@ -17,7 +17,8 @@ public final class ComparisonConsole {
         final ComparisonRecord record = comparison.record();
         final ComparisonTables tables = new ComparisonTables(comparison);
         final StringBuilder text = new StringBuilder();
-        for (final Table table : List.of(tables.differences(), tables.allocations(), tables.verdicts())) {
+        for (final Table table :
+                List.of(tables.differences(), tables.allocations(), tables.counters(), tables.verdicts())) {
             if (!table.rows().isEmpty()) {
                 text.append(TextTables.render(table)).append('\n');
             }

@@ -48,10 +48,7 @@ public final class ComparisonMarkdown {
                 .append(" against ")
                 .append(arm("A", record.armA()))
                 .append(String.format(
-                        Locale.ROOT,
-                        "; %s, %s s.\n\n",
-                        comparison.trials(),
-                        Format.count(record.elapsedSeconds())));
+                        Locale.ROOT, "; %s, %s s.\n\n", comparison.trials(), Format.count(record.elapsedSeconds())));
         record.problems()
                 .forEach(problem ->
                         text.append("> **Problem:** ").append(plain(problem)).append("\n\n"));
@@ -60,6 +57,12 @@ public final class ComparisonMarkdown {
                         text.append("> **Remark:** ").append(plain(remark)).append("\n\n"));
         appendVerdicts(text, comparison);
         appendAllocations(text, record);
+        for (final Benchmark benchmark : comparison.benchmarks()) {
+            benchmark
+                    .counters()
+                    .forEach(row -> text.append("- Counter " + code(benchmark.key() + " " + row.get(0)) + ": "
+                            + row.get(1) + " to " + row.get(2) + "\n\n"));
+        }
         appendDifferences(text, new ComparisonTables(comparison).differences());
         text.append("**Next**\n\n");
         summary.next().forEach(line -> text.append("- ").append(plain(line)).append('\n'));

@@ -79,6 +79,17 @@ final class ComparisonTables {
         return TimeUnit.of(benchmark.forks().get(0).unit(), level.getAsDouble()).text(level.getAsDouble());
     }
 
+    /** Returns a table of the benchmarks' own counters. They get no verdict, because only their author knows whether more is better. */
+    Table counters() {
+        final Table table = new Table("Counters: median, not judged", "<benchmark", "<counter", armA, armB, "change");
+        for (final Benchmark benchmark : comparison.benchmarks()) {
+            benchmark
+                    .counters()
+                    .forEach(row -> table.row(benchmark.key(), row.get(0), row.get(1), row.get(2), row.get(3)));
+        }
+        return table;
+    }
+
     /** Returns a table of the allocated bytes per operation. */
     Table allocations() {
         final Table table = new Table(

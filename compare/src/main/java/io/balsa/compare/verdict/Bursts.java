@@ -1,0 +1,60 @@
+package io.balsa.compare.verdict;
+
+import io.balsa.compare.fork.ForkRecord;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.commons.statistics.descriptive.Variance;
+import org.apache.commons.statistics.distribution.TDistribution;
+
+/**
+ * Finds costs that hit only a few iterations, such as collections, flushes and compactions. The median of the iterations ignores them, as it
+ * ignores other processes. So each verdict is checked against the {@linkplain Metric#TOTAL_TIME total time}.
+ *
+ * <p>A rare burst also misses most forks, and a rank test would take it for an outlier. This check therefore uses the mean of the pairs, and
+ * Student's t. If the mean is beyond the margin but not yet certain, the benchmark does not pass.
+ */
+final class Bursts {
+    /** The check is a second chance for a false alarm. It may add only this share of the error rate. */
+    private static final double ERROR_SHARE = 0.2;
+    /** If total and median differ by less than this share of the margin, there are no bursts that matter. */
+    private static final double LEAST_SHARE = 0.2;
+
+    private Bursts() {}
+
+    /** Returns the change of the total time, if it contradicts the outcome that {@code metric} gave. */
+    static Optional<Estimate> objection(
+            final ForkPairs pairs, final Metric metric, final Outcome typical, final Question question) {
+        final double[] ratios = pairs.logRatios(Metric.TOTAL_TIME);
+        final double effect = mean(ratios);
+        if (Math.abs(effect) <= question.margin()
+                || Math.abs(effect - mean(pairs.logRatios(Metric.WALL_TIME))) < LEAST_SHARE * question.margin()) {
+            return Optional.empty();
+        }
+        final TDistribution t = TDistribution.of(ratios.length - 1);
+        final double alpha = ERROR_SHARE * question.alpha();
+        final double error = Math.sqrt(Variance.of(ratios).getAsDouble() / ratios.length);
+        final double half = error * t.inverseSurvivalProbability(alpha / 2);
+        final double p = Math.min(1, 2 * t.survivalProbability(Math.abs(effect) / error) / ERROR_SHARE);
+        final Estimate total = new Estimate(effect, effect - half, effect + half, 1 - alpha, p, ratios.length);
+        final Outcome outcome = question.answer(total);
+        final boolean passes = typical == Outcome.EQUIVALENT || typical == Outcome.IMPROVED;
+        final boolean isSuspect = effect > 0
+                && (metric != Metric.PROCESSOR_TIME
+                        || undisturbed(pairs.armB()) - undisturbed(pairs.armA()) > question.margin());
+        return (outcome.isChange() ? outcome != typical : passes && isSuspect) ? Optional.of(total) : Optional.empty();
+    }
+
+    /** Returns the mean logarithm of the total times, without the waits for a processor, which other processes cause. */
+    private static double undisturbed(final List<ForkRecord> forks) {
+        return mean(forks.stream()
+                .mapToDouble(fork -> Metric.logOfTotal(
+                        fork, i -> Math.max(i.cpu(), i.time() - Objects.requireNonNullElse(i.queued(), 0.0))))
+                .toArray());
+    }
+
+    private static double mean(final double[] values) {
+        return Arrays.stream(values).average().orElseThrow();
+    }
+}
