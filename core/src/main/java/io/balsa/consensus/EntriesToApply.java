@@ -16,10 +16,16 @@ final class EntriesToApply {
     private final RaftState state;
     private long takenIndex;
 
+    /** Membership entries up to this index need no further mark; see {@link RaftOutput#onMembershipMark}. */
+    private long markedIndex;
+
+    private long markSequence;
+
     /** @param appliedIndex index of the last entry that the state machine has already applied */
     EntriesToApply(final RaftState state, final long appliedIndex) {
         this.state = state;
         takenIndex = appliedIndex;
+        markedIndex = state.commitIndex();
     }
 
     /** Handles the deletion of the log up to {@code index}, and checks that these entries were applied. */
@@ -41,6 +47,31 @@ final class EntriesToApply {
         }
         final long index = Math.min(state.commitIndex(), limit());
         if (index <= takenIndex || !state.isHardStateDurable()) {
+            return false;
+        }
+        final boolean isMarking = drainMarks(output, index);
+        return offer(output, isMarkDurable() ? index : Math.min(index, markedIndex - 1)) || isMarking;
+    }
+
+    private boolean isMarkDurable() {
+        return state.persistence().isDurable(markSequence);
+    }
+
+    /** Requests the marks of the membership entries up to an index, one write at a time. */
+    private boolean drainMarks(final RaftOutput output, final long untilIndex) {
+        while (isMarkDurable() && state.memberships().firstAfter(markedIndex) <= untilIndex) {
+            markedIndex = state.memberships().firstAfter(markedIndex);
+            final long term = state.terms().termAt(markedIndex);
+            if (output.onMembershipMark(state.persistence().nextSequence(), markedIndex, term)) {
+                markSequence = state.persistence().issue();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean offer(final RaftOutput output, final long index) {
+        if (index <= takenIndex) {
             return false;
         }
         final long taken = output.onCommit(index);

@@ -65,6 +65,11 @@ final class LostEntries {
     private int waitedTimeouts;
     /** Index of the last lost entry, until the loss is reported to the caller; otherwise 0. */
     private long unreportedIndex;
+    /** Whether the caller has a loss mark, or is writing one; see {@link RaftOutput#onLossMark}. */
+    private boolean isMarked;
+
+    private long markSequence;
+
     /** Highest commit index that another member has reported since this node started. */
     private long committedElsewhereIndex;
 
@@ -73,6 +78,7 @@ final class LostEntries {
         this.reads = reads;
         this.voteFromIndex = voteFromIndex;
         storedIndex = voteFromIndex;
+        isMarked = voteFromIndex != 0;
     }
 
     /** Returns whether this node may answer its leader. The result is false only during step 1 of the recovery. */
@@ -173,14 +179,25 @@ final class LostEntries {
         }
     }
 
-    /** Reports a new loss to the caller, which must store it. */
-    boolean drainLoss(final RaftOutput output) {
-        if (unreportedIndex == 0) {
+    /**
+     * Asks the caller to set, raise or clear the loss mark. The mark is cleared before the next message, which may tell the leader that this
+     * node has all entries. The cluster may then need this node's vote, even after a crash.
+     */
+    boolean drainMark(final RaftOutput output) {
+        final Persistence persistence = state.persistence();
+        final boolean isCleared = isMarked && mayVote();
+        final boolean isRaised = isMarked && !isCleared;
+        if (!isCleared && (unreportedIndex == 0 || (isRaised && !persistence.isDurable(markSequence)))) {
             return false;
         }
-        final long index = unreportedIndex;
+        final long index = isCleared ? 0 : unreportedIndex;
         unreportedIndex = 0;
-        output.onEntriesLost(index);
+        isMarked = !isCleared;
+        if (!output.onLossMark(persistence.nextSequence(), index)) {
+            return isMarked;
+        }
+        // A busy leader can raise the index faster than a slow disk stores it. So messages do not wait for that.
+        markSequence = isRaised ? persistence.issue() : persistence.issueBeforeMessages();
         return true;
     }
 

@@ -1,11 +1,11 @@
 package io.balsa.consensus;
 
 /**
- * Tracks which data of this node is durable. Writes of the hard state and of the log get sequence numbers from one counter.
+ * Tracks which data of this node is durable. Writes of the hard state, of marks and of the log get sequence numbers from one counter.
  *
  * <p>After a sync, the caller reports a sequence number, not a log index. A log write uses one number per entry. A <em>run</em> is a series
  * of log writes in which the sequence number and the log index have a constant difference. Within a run, the durable index can be computed
- * from the reported number, even if a sync covers several writes. A write of the hard state uses one number and starts a new run.
+ * from the reported number, even if a sync covers several writes. Any other write uses one number and starts a new run.
  * Truncating the log also starts a new run:
  *
  * <pre>
@@ -41,6 +41,7 @@ final class Persistence {
     private long issuedSequence;
     private long persistedSequence;
     private long hardStateSequence;
+    private long heldUntilSequence;
     private boolean hardStateDirty;
     private boolean runEnded = true;
     private long requestedIndex;
@@ -60,6 +61,31 @@ final class Persistence {
     /** Returns whether the current term and vote are durable. */
     boolean isHardStateDurable() {
         return !hardStateDirty && hardStateSequence <= persistedSequence;
+    }
+
+    /** Returns the number that the next write gets. */
+    long nextSequence() {
+        return issuedSequence + 1;
+    }
+
+    /** Counts a write that is not an entry, and returns its number. */
+    long issue() {
+        runEnded = true;
+        return ++issuedSequence;
+    }
+
+    boolean isDurable(final long sequence) {
+        return sequence <= persistedSequence;
+    }
+
+    /** Like {@link #issue}, for a write that must be durable before the node sends another message. */
+    long issueBeforeMessages() {
+        heldUntilSequence = issue();
+        return heldUntilSequence;
+    }
+
+    boolean holdsMessages() {
+        return !isDurable(heldUntilSequence);
     }
 
     void onHardStateChanged() {
@@ -124,8 +150,7 @@ final class Persistence {
             return false;
         }
         hardStateDirty = false;
-        hardStateSequence = ++issuedSequence;
-        runEnded = true;
+        hardStateSequence = issue();
         output.onHardState(hardStateSequence, term, votedFor);
         return true;
     }

@@ -196,6 +196,16 @@ public class Raft {
     }
 
     /**
+     * Reports a write of the caller that must be durable before the next message, such as the new start of a log after
+     * {@link #installSnapshot}.
+     *
+     * @return sequence number of the write, for {@link #onPersisted}
+     */
+    public long holdMessages() {
+        return persistence.issueBeforeMessages();
+    }
+
+    /**
      * Reports a membership entry that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. Must be
      * called in log order, before the next input or drain.
      */
@@ -442,7 +452,8 @@ public class Raft {
         boolean told = persistence.drainHardState(output, state.term(), state.votedFor());
         told |= leading && roles.leader().drainOwnEntries(output);
         told |= persistence.drainAppend(output, state.lastIndex());
-        told |= roles.drainMessages(output);
+        told |= roles.lostEntries().drainMark(output);
+        told |= !persistence.holdsMessages() && roles.drainMessages(output);
         told |= !roles.follower().isSnapshotWanted() && toApply.drain(output);
         told |= leading && roles.leader().drainReads(output);
         told |= reads.drain(output);

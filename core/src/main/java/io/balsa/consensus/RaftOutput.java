@@ -42,6 +42,22 @@ public interface RaftOutput {
     }
 
     /**
+     * Requests a durable write of the loss mark: the index for {@link RecoveredState#votingFrom}. The core sets the mark when this node has
+     * lost entries, and clears it when the node has them again. In both cases, it sends no message until the write is durable.
+     *
+     * <p>The default implementation calls {@link #onEntriesLost}, and leaves the clearing to the caller.
+     *
+     * @param index index of the last lost entry, or 0 to clear the mark. If the stored index is higher and this one is not 0, keep it
+     * @return true if the caller will report {@code sequence} to {@link Raft#onPersisted}; false if the core need not wait
+     */
+    default boolean onLossMark(final long sequence, final long index) {
+        if (index != 0) {
+            onEntriesLost(index);
+        }
+        return false;
+    }
+
+    /**
      * Reports that this node has started a term as leader. The caller must append an empty entry. The next {@link #onAppend} requests the
      * sync of this entry.
      *
@@ -172,6 +188,19 @@ public interface RaftOutput {
 
     /** Informs a follower that it can execute its reads up to {@code readId} after it has applied {@code index}. */
     default boolean sendReadReply(int peerId, long term, long readId, long index) {
+        return false;
+    }
+
+    /**
+     * Requests a durable write of the membership mark: the position of a committed membership entry, for
+     * {@link RecoveredState#withMembershipMark}. The core offers the entry to {@link #onCommit} only when the write is durable.
+     *
+     * <p>After a change has taken effect, the operator may stop the removed members. Without the mark, this node could restart with the old
+     * membership and wait for their votes forever. A caller that stores its commit index needs no mark.
+     *
+     * @return true if the caller will report {@code sequence} to {@link Raft#onPersisted}; false if the core need not wait
+     */
+    default boolean onMembershipMark(final long sequence, final long index, final long term) {
         return false;
     }
 

@@ -105,6 +105,10 @@ final class RaftState {
         return terms.lastTerm();
     }
 
+    Persistence persistence() {
+        return persistence;
+    }
+
     TermTable terms() {
         return terms;
     }

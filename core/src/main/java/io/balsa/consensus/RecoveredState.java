@@ -60,6 +60,24 @@ public record RecoveredState(
         return new RecoveredState(membership, term, votedFor, terms, commitIndex, appliedIndex, index);
     }
 
+    /**
+     * Returns a copy of this state whose log is committed up to the mark from {@link RaftOutput#onMembershipMark}. Call this after
+     * {@link #votingFrom}.
+     *
+     * <p>The mark is ignored if the node has lost entries, or if the log has another entry there. The log and the mark may then be copies
+     * from different times, and the entry may be uncommitted.
+     *
+     * @param index stored index, 0 for none
+     * @param entryTerm stored term, or 0 if only the index was stored. Such an index may be ahead of the log
+     */
+    public RecoveredState withMembershipMark(final long index, final long entryTerm) {
+        if (voteFromIndex != 0 || (entryTerm != 0 && !terms.matches(index, entryTerm))) {
+            return this;
+        }
+        final long committed = Math.max(commitIndex, Math.min(index, terms.lastIndex()));
+        return new RecoveredState(membership, term, votedFor, terms, committed, appliedIndex, voteFromIndex);
+    }
+
     /** Returns the state of a node in a new group. */
     public static RecoveredState empty(final Membership membership) {
         return of(membership, 0, 0, new TermTable());

@@ -460,7 +460,7 @@ final class Roles {
 
     boolean drainMessages(final RaftOutput output) {
         final boolean durable = state.isHardStateDurable();
-        final boolean replied = lostEntries.drainLoss(output) | replies.drain(output, durable);
+        final boolean replied = replies.drain(output, durable);
         return replied
                 | switch (state.role()) {
                     case FOLLOWER -> follower.drain(output);

@@ -30,6 +30,16 @@ final class UnappliedMemberships {
         return count > 0 && indexes[0] <= commitIndex;
     }
 
+    /** Returns the index of the oldest change after {@code index}, or {@link Long#MAX_VALUE} for none. */
+    long firstAfter(final long index) {
+        for (int i = 0; i < count; i++) {
+            if (indexes[i] > index) {
+                return indexes[i];
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
     /** @param index higher than the indexes of all earlier changes */
     void add(final long index) {
         if (index <= newest()) {
