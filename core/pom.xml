@@ -260,6 +260,7 @@
             <include>io/balsa/codec/sbe/client/NodeRole.java</include>
             <include>io/balsa/codec/sbe/client/SyncMode.java</include>
             <include>io/balsa/consensus/InvariantViolation.java</include>
+            <include>io/balsa/consensus/Origin*.java</include>
             <include>io/balsa/consensus/Raft.java</include>
             <include>io/balsa/consensus/RaftConfig.java</include>
             <include>io/balsa/consensus/RaftOutput.java</include>

@@ -287,6 +287,11 @@ public class Raft {
 
     // ---- Inputs: connections and messages
 
+    /** Returns the origins of this node's log and of the peers' logs. With origins, the core detects a cluster that was created twice. */
+    public Origins origins() {
+        return state.origins();
+    }
+
     /** Reports a broken connection to a peer. Sent messages may be lost. */
     public void onPeerUnreachable(final int peerId) {
         roles.onPeerUnreachable(peerId);
@@ -353,9 +358,14 @@ public class Raft {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        return roles.hearLeader(from, term)
-                ? roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound)
+        return mayAppend(from, term, prevIndex, prevTerm, entriesTerm, entryCount) && roles.hearLeader(from, term)
+ ? roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound)
                 : 0;
+    }
+
+    private boolean mayAppend(final int from, final long term, final long prevIndex, final long prevTerm, final long entriesTerm, final int entryCount) {
+        final Origins origins = state.origins();
+        return origins.mayFollow(from, term, prevIndex, prevTerm) && origins.mayTake(from, prevIndex, entriesTerm, entryCount);
     }
 
     /** Handles an append whose entries the caller cannot store: its disk is full. The leader sends the entries again. */
@@ -366,7 +376,7 @@ public class Raft {
             final long prevTerm,
             final long commitIndex,
             final long readRound) {
-        if (roles.hearLeader(from, term)) {
+        if (origins().mayFollow(from, term, prevIndex, prevTerm) && roles.hearLeader(from, term)) {
             roles.follower().onAppendWithoutRoom(prevIndex, prevTerm, commitIndex, readRound);
         }
     }
@@ -388,7 +398,8 @@ public class Raft {
 
     /** Handles a heartbeat. */
     public void onHeartbeat(final int from, final long term, final long commitIndex, final long readRound) {
-        if (roles.hearLeader(from, term)) {
+        // The follower commits its entry at commitIndex if that entry has the leader's term. So check that position.
+        if (origins().mayFollow(from, term, commitIndex, term) && roles.hearLeader(from, term)) {
             roles.follower().onHeartbeat(commitIndex, readRound);
         }
     }
@@ -413,7 +424,7 @@ public class Raft {
 
     /** Handles the offer of a snapshot whose last entry has this index and term (paper, section 7). */
     public SnapshotVerdict onSnapshotOffer(final int from, final long term, final long index, final long snapshotTerm) {
-        return roles.hearLeader(from, term)
+        return origins().mayFollow(from, term, index, snapshotTerm) && roles.hearLeader(from, term)
                 ? roles.follower().onSnapshotOffer(index, snapshotTerm)
                 : SnapshotVerdict.STALE;
     }
@@ -428,14 +439,14 @@ public class Raft {
 
     /** Handles a follower's request to confirm its reads up to {@code readId}; see {@link RaftOutput#sendReadRequest}. */
     public void onReadRequest(final int from, final long term, final long readId, final boolean unanimous) {
-        if (roles.isLeaderIn(term)) {
+        if (roles.isLeaderFor(from, term)) {
             roles.leader().onReadRequest(from, readId, unanimous);
         }
     }
 
     /** Handles the confirmation of this follower's reads up to {@code readId}. They can be executed after {@code index} is applied. */
     public void onReadReply(final int from, final long term, final long readId, final long index) {
-        if (roles.hearLeader(from, term)) {
+        if (origins().mayFollow(from, term, 0, 0) && roles.hearLeader(from, term)) {
             roles.follower().onReadConfirmed(readId, index);
         }
     }

@@ -11,6 +11,7 @@ package io.balsa.consensus;
 final class RaftState {
     private final TermTable terms;
     private final Persistence persistence;
+    private final Origins origins = new Origins(this);
     private final UnappliedMemberships memberships = new UnappliedMemberships();
     private RaftConfig config;
 
@@ -107,6 +108,10 @@ final class RaftState {
 
     Persistence persistence() {
         return persistence;
+    }
+
+    Origins origins() {
+        return origins;
     }
 
     TermTable terms() {

@@ -35,6 +35,8 @@ final class Roles {
     private long partAnsweredAtTick;
     /** Upper bound for the term of the node that sent the newest vote message. */
     private long tellerTerm;
+    /** Highest index at which the origins allow that node and this node to have the same entry. */
+    private long tellerSharedIndex = Long.MAX_VALUE;
 
     private Role toldRole = Role.FOLLOWER;
     private long toldTerm;
@@ -275,6 +277,10 @@ final class Roles {
     boolean hearCandidate(final int from, final long term, final boolean preVote, final boolean leadershipTransfer) {
         // A pre-vote request contains the term that its sender would start, so the sender's current term is one lower.
         tellerTerm = preVote ? term - 1 : term;
+        tellerSharedIndex = state.origins().lastSharedIndex(from);
+        if (state.origins().isForeign(from)) {
+            return false;
+        }
         if (term < state.term()) {
             if (preVote) {
                 voter.refusePreVote(from);
@@ -310,6 +316,10 @@ final class Roles {
         final boolean preVoteGranted = preVote && granted;
         // A granted pre-vote contains the term of the request. That term is an upper bound for the voter's own term.
         tellerTerm = term;
+        tellerSharedIndex = state.origins().lastSharedIndex(from);
+        if (state.origins().isForeign(from)) {
+            return;
+        }
         if (term > state.term() && !preVoteGranted) {
             becomeFollower(term, 0);
             return;
@@ -343,6 +353,7 @@ final class Roles {
         if (isLeader()
                 || tellerTerm > state.term()
                 || index <= state.commitIndex()
+                || index > tellerSharedIndex
                 || !state.terms().matches(index, term)) {
             return;
         }
@@ -378,7 +389,7 @@ final class Roles {
      * whenever the leader sends a long message.
      */
     void onPartReceived(final int from) {
-        if (state.role() != Role.FOLLOWER || state.leaderId() != from) {
+        if (state.role() != Role.FOLLOWER || state.leaderId() != from || state.origins().isForeign(from)) {
             return;
         }
         timer.onHeard();
@@ -398,6 +409,9 @@ final class Roles {
     }
 
     void onTimeoutNow(final int from, final long term) {
+        if (state.origins().isBehind(from)) {
+            return;
+        }
         if (term > state.term()) {
             becomeFollower(term, from);
         }
@@ -417,7 +431,10 @@ final class Roles {
     }
 
     /** Returns whether this node is the leader in the term of a message. If the message has a higher term, this node becomes a follower. */
-    boolean isLeaderIn(final long term) {
+    boolean isLeaderFor(final int from, final long term) {
+        if (state.origins().isForeign(from)) {
+            return false;
+        }
         if (term > state.term()) {
             becomeFollower(term, 0);
         }
@@ -426,7 +443,7 @@ final class Roles {
 
     /** @return slot of the sender; negative if the sender is not a member, or if this node is not the leader in {@code term} */
     int slotOfFollower(final int from, final long term) {
-        return isLeaderIn(term) ? tracker.slotOf(from) : -1;
+        return isLeaderFor(from, term) ? tracker.slotOf(from) : -1;
     }
 
     /** Forgets the leader, as if its messages had stopped. This node can then vote for another node. */

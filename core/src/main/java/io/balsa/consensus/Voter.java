@@ -35,6 +35,7 @@ final class Voter {
             final long lastIndex,
             final long lastTerm) {
         final boolean acceptable = lostEntries.mayVoteFor(lastIndex)
+                && !state.origins().isBehind(from)
                 && state.isUpToDate(lastIndex, lastTerm)
                 && (!outranked || lastTerm > state.lastTerm() || lastIndex > state.lastIndex());
         final boolean free = state.votedFor() == 0 && state.leaderId() == 0;

@@ -18,9 +18,9 @@
  *
  * <p>Reading order: {@code Raft} (inputs and outputs), {@code Roles} (the changes between roles), {@code RaftState} (the state of all
  * roles). Then read the work of each role: {@code Voter}, {@code Follower}, {@code Candidate}, and {@code Leader} with {@code Replication}
- * and {@code LeaderReads}. Continue with the helper classes: {@code LostEntries}, {@code Persistence}, {@code ReadIndexQueue},
- * {@code UnappliedMemberships}, {@code EntriesToApply} and {@code PeerReplies}. Finally, read the packages {@code quorum},
- * {@code membership} and {@code progress}.
+ * and {@code LeaderReads}. Continue with the helper classes: {@code LostEntries}, {@code Origins},
+ * {@code Persistence}, {@code ReadIndexQueue}, {@code UnappliedMemberships}, {@code EntriesToApply} and {@code PeerReplies}. Finally,
+ * read the packages {@code quorum}, {@code membership} and {@code progress}.
  *
  * <p>A membership takes effect when its entry is applied, as in etcd. A majority of the old voters must keep running until a majority of
  * the new voters knows that this entry is committed. Otherwise the new voters would wait for the votes of the old ones forever.

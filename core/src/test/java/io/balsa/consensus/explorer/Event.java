@@ -20,6 +20,8 @@ record Event(Kind kind, int nodeId, int argument) {
         CRASH_WITH_LOG_WRITTEN,
         /** The node restarts with an empty disk, and is told that it had data. */
         LOSE_DISK,
+        /** Only in a prologue: the node restarts with the {@link OldDisk} in the argument, and uses origins from then on. */
+        RESTORE,
         /** The node is told to campaign. */
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */

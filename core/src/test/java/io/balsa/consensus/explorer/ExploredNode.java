@@ -1,5 +1,6 @@
 package io.balsa.consensus.explorer;
 
+import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
@@ -43,6 +44,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     private int durableVote;
     private long lostIndex;
     private boolean hasLostDisk;
+    private boolean usesOrigins;
     private Membership committedUnder;
     private Write[] writes = NO_WRITES;
     private Message[] sent = NO_MESSAGES;
@@ -143,6 +145,18 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         raft.onRecalled(1);
     }
 
+    void restore(final OldDisk disk) {
+        usesOrigins = true;
+        log = disk.log();
+        durableLog = log.copy();
+        durableTerm = log.termAt(log.lastIndex());
+        raft = new Raft(config, new RecoveredState(firstMembership, durableTerm, 0, log.termTable(), disk.commitIndex(), 0));
+    }
+
+    private OriginReport origin() {
+        return Forks.originOf(log, raft.commitIndex());
+    }
+
     private Raft recover() {
         final RecoveredState recoveredState =
                 RecoveredState.of(firstMembership, durableTerm, durableVote, log.termTable());
@@ -167,6 +181,9 @@ final class ExploredNode extends MessagingOutput implements Receiver {
             }
             told |= apply();
         } while (told);
+        if (usesOrigins && !origin().equals(raft.origins().of(id()))) {
+            raft.origins().onOwn(origin());
+        }
         if (raft.status().mayVote()) {
             lostIndex = 0;
         }
@@ -247,7 +264,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     /** This value is unique: each term has one leader, and a leader writes each index once. */
     private long valueOf(final long index) {
-        return raft.term() * 10_000 + id() * 1_000L + index;
+        return usesOrigins ? Forks.valueAt(log, index, raft.term(), id()) : raft.term() * 10_000 + id() * 1_000L + index;
     }
 
     private void request(final Write write) {
@@ -260,7 +277,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     @Override
     protected boolean send(final Message message) {
         sent = Arrays.copyOf(sent, sent.length + 1);
-        sent[sent.length - 1] = message;
+        sent[sent.length - 1] = usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), message) : message;
         return true;
     }
 

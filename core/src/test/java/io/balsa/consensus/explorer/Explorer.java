@@ -62,7 +62,7 @@ final class Explorer {
     }
 
     Result explore(final int maxDepth) {
-        visit(plan.warm() ? warmWorld() : World.first(plan, cores), -1, 0);
+        visit(afterPrologue(plan.warm() ? warmWorld() : World.first(plan, cores)), -1, 0);
         int depth = 0;
         while (!frontier.isEmpty() && depth < maxDepth && count < maxStates) {
             for (int left = frontier.size(); left > 0 && count < maxStates; left--) {
@@ -97,13 +97,18 @@ final class Explorer {
         count++;
     }
 
-    /** Elects node 1, delivers all messages, and then runs the prologue of the plan. */
+    /** Elects node 1, and delivers all messages. */
     private World warmWorld() {
-        World world = settled(World.first(plan, cores), new Event(plan.leases() ? Kind.TIMEOUT : Kind.CAMPAIGN, 1, 0));
+        final World world = settled(World.first(plan, cores), new Event(plan.leases() ? Kind.TIMEOUT : Kind.CAMPAIGN, 1, 0));
         if (!world.node(1).raft().isLeader()) {
             throw new IllegalStateException("node 1 must lead before a warm plan begins: " + world);
         }
-        for (final Event event : plan.prologue()) {
+        return world;
+}
+
+private World afterPrologue(final World first) {
+World world = first;
+for (final Event event : plan.prologue()) {
             final Event known = event.kind() == Kind.DELIVER ? world.oldest(event.argument(), event.nodeId()) : event;
             prologue.add(known);
             world = world.after(known);

@@ -25,6 +25,9 @@ class MutationTest {
     @ParameterizedTest
     @CsvSource({
         "nodes/one-half-of-joint-quorum, joint, 4, election safety",
+        "vote-for-another-history, origins, 2, votes for another history",
+        "leader-of-another-history, origins, 4, mixed histories",
+        "commit-of-another-history, origins, 2, false commit",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 6, a committed entry must not be removed"
     })

@@ -207,7 +207,9 @@ record Plan(
 
     /** Returns all plans. */
     static List<Plan> all() {
-        return List.of(election(3), storage(3), replication(3), loss(3), joint(3), membership(3), lease(3), stale());
+        final List<Plan> plans = new ArrayList<>(List.of(election(3), storage(3), replication(3), loss(3), joint(3), membership(3), lease(3), stale()));
+ plans.addAll(RecoveryPlans.all());
+ return plans;
     }
 
     /** Returns the plan with a name, for this number of nodes unless the plan defines its own. */
@@ -221,7 +223,7 @@ record Plan(
             case "membership" -> membership(nodes);
             case "lease" -> lease(nodes);
             case "stale" -> stale();
-            default -> throw new IllegalArgumentException("no such plan: name=" + name + ", plans=" + names());
+            default -> RecoveryPlans.all().stream().filter(plan -> plan.name.equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException("no such plan: name=" + name + ", plans=" + names()));
         };
     }
 
@@ -229,6 +231,16 @@ record Plan(
         final List<String> names = new ArrayList<>();
         all().forEach(plan -> names.add(plan.name));
         return names;
+    }
+
+    /** Returns whether the nodes start with two histories, so that only the properties of {@link Forks} hold. */
+    boolean isForked() {
+        for (final Event event : prologue) {
+            if (event.kind() == Kind.RESTORE && OldDisk.of(event).isFork()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     int budgetOf(final Kind kind) {

@@ -60,6 +60,7 @@ final class ScenarioScript {
                 comment("the hard state is lost as well");
                 directive("lose-log " + id + " 0");
             }
+            case RESTORE -> comment("node " + id + " starts with the disk " + OldDisk.of(event));
             case CAMPAIGN -> directive("campaign " + id);
             case TIMEOUT -> directive("tick-election " + id);
             case PROPOSE -> directive("propose " + id + " data");
@@ -92,7 +93,9 @@ final class ScenarioScript {
     }
 
     private static String typeOf(final Message message) {
-        if (message instanceof Message.VoteRequest) {
+        if (message instanceof Message.WithOrigin wrapped) {
+return typeOf(wrapped.message());
+} else if (message instanceof Message.VoteRequest) {
             return "MsgVote";
         } else if (message instanceof Message.VoteReply) {
             return "MsgVoteResp";

@@ -161,8 +161,11 @@ final class World {
         for (int i = 0; i < nodes.length; i++) {
             nodes[i] = cores.state(nextStates[i]);
         }
-        final CommitHistory nextHistory =
-                outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
+        final boolean isForked = plan.isForked();
+        if (isForked && event.kind() != Kind.RESTORE) {
+            Forks.check(node(event.nodeId()), nodes[position], nodes);
+        }
+        final CommitHistory nextHistory = isForked || outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
         return new World(plan, cores, nextStates, nextUnderWay, nextSpent, nextClock, nextHistory);
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.consensus.simulation;
 
+import io.balsa.consensus.OriginReport;
 import java.util.Arrays;
 
 /** A message in flight from one core to another. */
@@ -158,6 +159,17 @@ public sealed interface Message {
         @Override
         public void deliver(final Receiver receiver) {
             receiver.raft().onSnapshotRequest(from, term, minIndex);
+        }
+    }
+
+    /** A message that is preceded by the origin of its sender. */
+    record WithOrigin(int from, int to, OriginReport origin, Message message) implements Message {
+        @Override
+        public void deliver(final Receiver receiver) {
+            if (!origin.isKnown() || !origin.equals(receiver.raft().origins().of(from))) {
+                receiver.raft().origins().onReport(from, origin);
+            }
+            message.deliver(receiver);
         }
     }
 }

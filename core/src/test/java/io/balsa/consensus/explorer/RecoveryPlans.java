@@ -1,0 +1,30 @@
+package io.balsa.consensus.explorer;
+
+import java.util.Map;
+import java.util.List;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.explorer.Event.Kind;
+
+/** Plans for three nodes that have lost data, or that run different releases. */
+final class RecoveryPlans {
+    private static final Membership THREE = Membership.ofVoters(1, 2, 3);
+
+    private RecoveryPlans() {}
+
+    static List<Plan> all() {
+        return List.of(origins());
+    }
+
+    /** The cluster was started twice, and node 3 is empty. */
+    private static Plan origins() {
+        return cold("origins", THREE, Map.of(Kind.CAMPAIGN, 2, Kind.TIMEOUT, 1), restore(1, OldDisk.COMMITTED), restore(2, OldDisk.SECOND_START), restore(3, OldDisk.EMPTY));
+    }
+
+    private static Event restore(final int nodeId, final OldDisk disk) {
+        return new Event(Kind.RESTORE, nodeId, disk.ordinal());
+    }
+
+    private static Plan cold(final String name, final Membership membership, final Map<Kind, Integer> budget, final Event... prologue) {
+        return new Plan(name, 3, membership, List.of(), false, List.of(prologue), false, false, 1, false, false, budget);
+    }
+}
