@@ -269,6 +269,7 @@
             <include>io/balsa/consensus/Refusal.java</include>
             <include>io/balsa/consensus/Role.java</include>
             <include>io/balsa/consensus/SnapshotVerdict.java</include>
+            <include>io/balsa/consensus/Stamps.java</include>
             <include>io/balsa/consensus/Taken.java</include>
             <include>io/balsa/consensus/TermTable.java</include>
             <include>io/balsa/consensus/membership/Membership*.java</include>

@@ -417,6 +417,26 @@ public class Raft {
         roles.onTimeoutNow(from, term);
     }
 
+    /**
+     * Handles the {@link Stamps} of an append that starts with the first entry of a term. Call it before {@link #onAppendRequest}, with the
+     * same first six arguments. If a term has a different stamp in this node's log, the core removes that term and all later entries.
+     *
+     * @param prevStamp stamp of {@code prevTerm} in the leader's log, or {@link Stamps#NONE}
+     * @param stamp stamp of {@code entriesTerm} in the leader's log, or {@link Stamps#NONE}
+     * @param own the stamps in this node's log
+     * @return index from which the caller must remove its entries, and then drop the append; or 0
+     */
+    public long onTermStamps(final int from, final long term, final long prevIndex, final long prevTerm, final long entriesTerm, final int entryCount, final int prevStamp, final int stamp, final Stamps own) {
+        if (!mayAppend(from, term, prevIndex, prevTerm, entriesTerm, entryCount)) {
+            return 0;
+        }
+        long fromIndex = state.startOfOtherTerm(prevIndex, prevTerm, prevStamp, own);
+        if (fromIndex == 0) {
+            fromIndex = state.startOfOtherTerm(prevIndex + 1, entriesTerm, stamp, own);
+        }
+        return fromIndex != 0 && discardEntries(from, term, fromIndex) ? fromIndex : 0;
+    }
+
     /** Removes the entries from {@code fromIndex} on, even if their terms match the leader's. Returns false if {@code term} is outdated. */
     public boolean discardEntries(final int from, final long term, final long fromIndex) {
         return roles.onOtherEntries(from, term, fromIndex);

@@ -247,6 +247,13 @@ final class RaftState {
         endSnapshot(index);
     }
 
+    /** If the log has {@code entryTerm} at {@code index}, but with another stamp, returns the first index of that term; otherwise 0. */
+    long startOfOtherTerm(final long index, final long entryTerm, final int stamp, final Stamps own) {
+        final long start = stamp != Stamps.NONE && terms.matches(index, entryTerm) ? terms.firstIndexOfTerm(index) : 0;
+        final int held = start == 0 ? Stamps.UNKNOWN : own.stampAt(start);
+        return held != Stamps.UNKNOWN && held != stamp ? start : 0;
+    }
+
     /** Returns whether another log is at least as up to date as this node's log (paper, 5.4.1). */
     boolean isUpToDate(final long candidateLastIndex, final long candidateLastTerm) {
         return candidateLastTerm > lastTerm() || (candidateLastTerm == lastTerm() && candidateLastIndex >= lastIndex());

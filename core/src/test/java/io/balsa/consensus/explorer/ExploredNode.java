@@ -153,6 +153,12 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         raft = new Raft(config, new RecoveredState(firstMembership, durableTerm, 0, log.termTable(), disk.commitIndex(), 0));
     }
 
+    private Message stamped(final Message message) {
+        return message instanceof Message.Append append && append.values().length > 0 && append.entriesTerm() != append.prevTerm()
+                ? new Message.Stamped(id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)
+                : message;
+    }
+
     private OriginReport origin() {
         return Forks.originOf(log, raft.commitIndex());
     }
@@ -277,7 +283,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     @Override
     protected boolean send(final Message message) {
         sent = Arrays.copyOf(sent, sent.length + 1);
-        sent[sent.length - 1] = usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), message) : message;
+        sent[sent.length - 1] = usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), stamped(message)) : message;
         return true;
     }
 

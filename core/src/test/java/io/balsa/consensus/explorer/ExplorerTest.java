@@ -28,6 +28,7 @@ class ExplorerTest {
         "membership, 2, 14, 500",
         "lease, 3, 6, 5000",
         "origins, 3, 10, 2000",
+        "stamps, 3, 10, 2000",
         "stale, 5, 6, 5000"
     })
     void shouldFindNoViolationInAnyWorld(final String plan, final int nodes, final int depth, final int leastStates) {

@@ -28,6 +28,7 @@ class MutationTest {
         "vote-for-another-history, origins, 2, votes for another history",
         "leader-of-another-history, origins, 4, mixed histories",
         "commit-of-another-history, origins, 2, false commit",
+        "stamps-not-compared, stamps, 4, mixed histories",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 6, a committed entry must not be removed"
     })

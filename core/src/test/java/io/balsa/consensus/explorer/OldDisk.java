@@ -7,6 +7,9 @@ import io.balsa.consensus.simulation.SimulatedLog;
 enum OldDisk {
     EMPTY(0, ""),
     COMMITTED(2, "1a 2a"),
+    FIRST_TERM(1, "1a"),
+    FIRST_LEADER(1, "1a 2a"),
+    SECOND_LEADER(1, "1a 2b"),
     /** From a second start of the cluster. Entry 2 has the same term as in the first start. */
     SECOND_START(0, "2b 2b");
 

@@ -12,12 +12,17 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(origins());
+        return List.of(stamps(), origins());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
     private static Plan origins() {
         return cold("origins", THREE, Map.of(Kind.CAMPAIGN, 2, Kind.TIMEOUT, 1), restore(1, OldDisk.COMMITTED), restore(2, OldDisk.SECOND_START), restore(3, OldDisk.EMPTY));
+    }
+
+    /** Nodes 1 and 2 have both led term 2, because node 3 has forgotten its vote. */
+    private static Plan stamps() {
+        return cold("stamps", THREE, Map.of(Kind.CAMPAIGN, 2), restore(1, OldDisk.FIRST_LEADER), restore(2, OldDisk.SECOND_LEADER), restore(3, OldDisk.FIRST_TERM));
     }
 
     private static Event restore(final int nodeId, final OldDisk disk) {

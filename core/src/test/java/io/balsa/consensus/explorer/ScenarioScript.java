@@ -99,7 +99,7 @@ return typeOf(wrapped.message());
             return "MsgVote";
         } else if (message instanceof Message.VoteReply) {
             return "MsgVoteResp";
-        } else if (message instanceof Message.Append) {
+        } else if (message instanceof Message.Append || message instanceof Message.Stamped) {
             return "MsgApp";
         } else if (message instanceof Message.AppendReply) {
             return "MsgAppResp";

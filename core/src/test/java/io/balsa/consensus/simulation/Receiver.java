@@ -8,6 +8,9 @@ public interface Receiver {
     /** Returns the core. */
     Raft raft();
 
+    /** Returns the log of the node. */
+    SimulatedLog log();
+
     /**
      * Returns how many of the first entries of an append the log has room for, or already has.
      *

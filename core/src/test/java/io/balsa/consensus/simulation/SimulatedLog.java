@@ -1,5 +1,6 @@
 package io.balsa.consensus.simulation;
 
+import io.balsa.consensus.Stamps;
 import io.balsa.consensus.TermTable;
 import java.util.Arrays;
 
@@ -53,6 +54,15 @@ public final class SimulatedLog {
     /** Returns whether the log has an entry with this index and term. */
     public boolean holds(final long index, final long term) {
         return index <= lastIndex && termAt(index) == term;
+    }
+
+    /** Returns the stamp of the term of an entry. It is derived from the value of the term's first entry. */
+    public int stampAt(final long index) {
+        long start = index;
+        while (start > 1 && termAt(start - 1) == termAt(index)) {
+            start--;
+        }
+        return start <= 1 ? Stamps.NONE : 1 + Math.floorMod(valueAt(start), Integer.MAX_VALUE);
     }
 
     /** Adds an entry. */
