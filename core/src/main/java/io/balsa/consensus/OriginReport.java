@@ -19,6 +19,16 @@ public record OriginReport(long number, long index, long term, boolean isCommitt
         return number != 0;
     }
 
+    /**
+     * Returns whether a snapshot belongs to another log. The entries of this log must never be applied on top of such a snapshot, even if
+     * one of them has the snapshot's index and term.
+     *
+     * @param snapshotOrigin origin of the log from which the snapshot was taken, 0 if not known
+     */
+    public boolean rulesOutSnapshot(final long snapshotIndex, final long snapshotOrigin) {
+        return snapshotOrigin != 0 && snapshotOrigin != number && snapshotIndex >= fromIndex();
+    }
+
     /** Returns whether this log has no origin, but may have deleted the entry with the origin of another log. */
     boolean mayHaveHad(final OriginReport other) {
         return !isKnown() && other.index <= unseenIndex;

@@ -263,6 +263,30 @@ public class Raft {
         return true;
     }
 
+    /**
+     * Like {@link #installSnapshot(long, long, Membership)}, for a node that uses {@link Origins}. The log keeps its later entries only if
+     * {@link #holdsSnapshot} was true. Otherwise the caller must empty its log, durably.
+     */
+    public boolean installSnapshot(final long index, final long snapshotTerm, final long snapshotOrigin, final Membership membership) {
+        if (wantsSnapshot(index) && index <= lastIndex() && isOfOtherLog(index, snapshotOrigin)) {
+            roles.follower().discard(index);
+        }
+        return installSnapshot(index, snapshotTerm, membership);
+    }
+
+    /**
+     * Returns whether this node's log contains the last entry of a snapshot, by index, term and origin.
+     *
+     * @param snapshotOrigin origin of the log from which the snapshot was taken, 0 if not known
+     */
+    public boolean holdsSnapshot(final long index, final long snapshotTerm, final long snapshotOrigin) {
+        return state.terms().matches(index, snapshotTerm) && !isOfOtherLog(index, snapshotOrigin);
+    }
+
+    private boolean isOfOtherLog(final long index, final long snapshotOrigin) {
+        return origins().of(state.nodeId()).rulesOutSnapshot(index, snapshotOrigin);
+    }
+
     /** Returns whether {@link #installSnapshot} would now accept a snapshot with this index. */
     public boolean wantsSnapshot(final long index) {
         return !isLeader() && roles.follower().wantsSnapshot(index);

@@ -100,6 +100,7 @@ final class Cores {
             case CRASH_WITH_LOG_WRITTEN -> node.crash(true);
             case LOSE_DISK -> node.loseDisk();
             case RESTORE -> node.restore(OldDisk.of(event));
+            case INSTALL -> node.install(OldDisk.of(event));
             case CAMPAIGN -> node.raft().campaign();
             case TIMEOUT -> node.timeOut();
             case PROPOSE -> node.propose();

@@ -22,6 +22,8 @@ record Event(Kind kind, int nodeId, int argument) {
         LOSE_DISK,
         /** Only in a prologue: the node restarts with the {@link OldDisk} in the argument, and uses origins from then on. */
         RESTORE,
+        /** A node without committed entries completes an earlier transfer of a snapshot of the {@link OldDisk} in the argument. */
+        INSTALL,
         /** The node is told to campaign. */
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */

@@ -153,6 +153,18 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         raft = new Raft(config, new RecoveredState(firstMembership, durableTerm, 0, log.termTable(), disk.commitIndex(), 0));
     }
 
+    void install(final OldDisk source) {
+        final SimulatedLog entries = source.log().prefix(source.commitIndex());
+        final int index = entries.lastIndex();
+        final long origin = source.origin().number();
+        if (!raft.holdsSnapshot(index, entries.termAt(index), origin)) {
+            log = entries;
+            durableLog = log.copy();
+        }
+        raft.installSnapshot(index, entries.termAt(index), origin, firstMembership);
+        Violation.unless(raft.lastIndex() == log.lastIndex(), "the core of node %d keeps entries of another log", id());
+    }
+
     private Message stamped(final Message message) {
         return message instanceof Message.Append append && append.values().length > 0 && append.entriesTerm() != append.prevTerm()
                 ? new Message.Stamped(id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)

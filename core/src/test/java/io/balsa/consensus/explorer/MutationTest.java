@@ -29,6 +29,7 @@ class MutationTest {
         "leader-of-another-history, origins, 4, mixed histories",
         "commit-of-another-history, origins, 2, false commit",
         "stamps-not-compared, stamps, 4, mixed histories",
+        "snapshot-of-another-history, snapshot, 1, false commit",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 6, a committed entry must not be removed"
     })

@@ -12,7 +12,7 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(stamps(), origins());
+        return List.of(stamps(), snapshot(), origins());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
@@ -23,6 +23,11 @@ final class RecoveryPlans {
     /** Nodes 1 and 2 have both led term 2, because node 3 has forgotten its vote. */
     private static Plan stamps() {
         return cold("stamps", THREE, Map.of(Kind.CAMPAIGN, 2), restore(1, OldDisk.FIRST_LEADER), restore(2, OldDisk.SECOND_LEADER), restore(3, OldDisk.FIRST_TERM));
+    }
+
+    /** Like {@link #origins}, but a snapshot of the first log arrives at any time. */
+    private static Plan snapshot() {
+        return cold("snapshot", THREE, Map.of(Kind.CAMPAIGN, 2, Kind.INSTALL, 1), origins().prologue().toArray(Event[]::new));
     }
 
     private static Event restore(final int nodeId, final OldDisk disk) {

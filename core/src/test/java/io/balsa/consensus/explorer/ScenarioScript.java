@@ -61,6 +61,7 @@ final class ScenarioScript {
                 directive("lose-log " + id + " 0");
             }
             case RESTORE -> comment("node " + id + " starts with the disk " + OldDisk.of(event));
+            case INSTALL -> comment("node " + id + " installs a snapshot of the disk " + OldDisk.of(event));
             case CAMPAIGN -> directive("campaign " + id);
             case TIMEOUT -> directive("tick-election " + id);
             case PROPOSE -> directive("propose " + id + " data");

@@ -103,6 +103,7 @@ final class World {
         addIf(true, Kind.CRASH, id, 0, events);
         addIf(node.hasWrites(), Kind.CRASH_WITH_LOG_WRITTEN, id, 0, events);
         addIf(node.durableLog().lastIndex() > 0, Kind.LOSE_DISK, id, 0, events);
+        addIf(!leads && node.raft().commitIndex() == 0, Kind.INSTALL, id, OldDisk.COMMITTED.ordinal(), events);
         addIf(!leads, Kind.CAMPAIGN, id, 0, events);
         addIf(true, Kind.TIMEOUT, id, 0, events);
         if (!leads) {
