@@ -1,5 +1,6 @@
 package io.balsa.consensus;
 
+import io.balsa.consensus.membership.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +153,16 @@ public final class Origins {
             return Long.MAX_VALUE;
         }
         return peer.kinship == Kinship.FOREIGN ? 0 : firstDifference(peer) - 1;
+    }
+
+    /** Returns whether a peer that is not in {@code membership} has a committed origin. */
+    boolean isAnyCommittedOutside(final Membership membership) {
+        for (Peer peer = first; peer != null; peer = peer.next) {
+            if (peer.origin.isCommitted() && !membership.contains(peer.id)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Kinship compare(final OriginReport other) {

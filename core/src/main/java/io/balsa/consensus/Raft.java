@@ -68,9 +68,28 @@ public class Raft {
 
     /** Starts an election. Does nothing if this node is leader, cannot be a candidate, or must wait after a restart or for a lease. */
     public void campaign() {
-        if (!isLeader() && roles.isPromotable() && !roles.isBound()) {
+        if (!isLeader() && roles.isPromotable() && !roles.isBound() && !roles.isFirstElectionDelayed()) {
             roles.campaign(state.config().preVote(), false);
         }
+    }
+
+    /**
+     * Makes a node without data wait before its first election, because it may have lost its disk. Call it whenever the node learns of a
+     * <em>later member</em>, which is not in the initial membership. If a later member has a committed {@link Origins origin} when the
+     * delay ends, the node starts no election until it has heard from a leader. It still votes. Does nothing on a node with data.
+     *
+     * @param ticks time that the later members need to connect, at least 1
+     */
+    public void delayFirstElection(final int ticks) {
+        if (ticks < 1) {
+            throw new IllegalArgumentException("a delay must be at least one tick: ticks=" + ticks);
+        }
+        roles.delayFirstElection(ticks);
+    }
+
+    /** Reports that all later members have sent their first messages. The delay of {@link #delayFirstElection} ends with the next tick. */
+    public void onLaterMembersHeard() {
+        roles.onLaterMembersHeard();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.balsa.consensus;
 
+import org.jspecify.annotations.Nullable;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.ProgressTracker;
 import io.balsa.consensus.quorum.VoteResult;
@@ -30,6 +31,9 @@ final class Roles {
     private final Leader leader;
     private final Voter voter;
     private final boolean everHeard;
+    /** Null if the first election was never delayed, or once this node has known a leader. */
+    private @Nullable FirstElection firstElection;
+
     private long heardAtTick;
     /** Tick at which this node last sent an answer while a long message was still arriving. */
     private long partAnsweredAtTick;
@@ -136,9 +140,31 @@ final class Roles {
         return keepsLease() || isStarting();
     }
 
+    void delayFirstElection(final int ticks) {
+        if (isPromotable() && state.term() == 0 && state.lastIndex() == 0) {
+            if (firstElection == null) {
+                firstElection = new FirstElection();
+            }
+            firstElection.delay(ticks);
+        }
+    }
+
+    void onLaterMembersHeard() {
+        if (firstElection != null) {
+            firstElection.shorten();
+        }
+    }
+
+    boolean isFirstElectionDelayed() {
+        return firstElection != null && firstElection.isDelayed();
+    }
+
     // ---- Time
 
     void tick() {
+        if (firstElection != null) {
+            firstElection.tick(state.origins(), tracker.membership());
+        }
         if (clock.tick()) {
             tickAwaited();
         }
@@ -162,6 +188,9 @@ final class Roles {
         follower.tick();
         // Wait until this node's vote is durable. Otherwise, with slow disks, a new term could cancel every vote.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
+            if (isFirstElectionDelayed()) {
+                return;
+            }
             if (isPromotable()) {
                 campaign(state.config().preVote(), false);
             } else {
@@ -512,6 +541,7 @@ final class Roles {
         clock.wake();
         if (leaderId != 0) {
             transfer.onLeaderKnown(leaderId);
+            firstElection = null;
         }
     }
 }

@@ -101,6 +101,7 @@ final class Cores {
             case LOSE_DISK -> node.loseDisk();
             case RESTORE -> node.restore(OldDisk.of(event));
             case INSTALL -> node.install(OldDisk.of(event));
+            case MEET -> node.meet(3, OldDisk.of(event));
             case CAMPAIGN -> node.raft().campaign();
             case TIMEOUT -> node.timeOut();
             case PROPOSE -> node.propose();

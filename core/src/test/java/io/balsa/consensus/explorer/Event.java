@@ -24,6 +24,8 @@ record Event(Kind kind, int nodeId, int argument) {
         RESTORE,
         /** A node without committed entries completes an earlier transfer of a snapshot of the {@link OldDisk} in the argument. */
         INSTALL,
+        /** Only in a prologue: node 3 connects as a later member, with the {@link OldDisk} in the argument. */
+        MEET,
         /** The node is told to campaign. */
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */

@@ -165,6 +165,11 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         Violation.unless(raft.lastIndex() == log.lastIndex(), "the core of node %d keeps entries of another log", id());
     }
 
+    void meet(final int laterId, final OldDisk disk) {
+        raft.delayFirstElection(Plan.ELECTION_TICKS + 1);
+        raft.origins().onReport(laterId, disk.origin());
+    }
+
     private Message stamped(final Message message) {
         return message instanceof Message.Append append && append.values().length > 0 && append.entriesTerm() != append.prevTerm()
                 ? new Message.Stamped(id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)

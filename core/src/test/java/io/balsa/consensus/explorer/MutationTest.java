@@ -30,6 +30,7 @@ class MutationTest {
         "commit-of-another-history, origins, 2, false commit",
         "stamps-not-compared, stamps, 4, mixed histories",
         "snapshot-of-another-history, snapshot, 1, false commit",
+        "emptied-node-campaigns, emptied, 4, log matching",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 6, a committed entry must not be removed"
     })

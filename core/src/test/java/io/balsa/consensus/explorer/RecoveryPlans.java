@@ -12,7 +12,7 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(stamps(), snapshot(), origins());
+        return List.of(stamps(), snapshot(), emptied(), origins());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
@@ -28,6 +28,12 @@ final class RecoveryPlans {
     /** Like {@link #origins}, but a snapshot of the first log arrives at any time. */
     private static Plan snapshot() {
         return cold("snapshot", THREE, Map.of(Kind.CAMPAIGN, 2, Kind.INSTALL, 1), origins().prologue().toArray(Event[]::new));
+    }
+
+    /** The initial members have lost their disks. Node 3 has joined later, and has the log. */
+    private static Plan emptied() {
+        final OldDisk kept = OldDisk.COMMITTED;
+        return cold("emptied", Membership.ofVoters(1, 2), Map.of(Kind.CAMPAIGN, 2, Kind.TIMEOUT, 4), restore(3, kept), new Event(Kind.MEET, 1, kept.ordinal()), new Event(Kind.MEET, 2, kept.ordinal()));
     }
 
     private static Event restore(final int nodeId, final OldDisk disk) {

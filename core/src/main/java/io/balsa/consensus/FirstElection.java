@@ -1,0 +1,41 @@
+package io.balsa.consensus;
+
+import io.balsa.consensus.membership.Membership;
+
+/**
+ * Keeps a node without data from starting a second history.
+ *
+ * <p>Such a node may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its initial members lose
+ * their disks. They could elect a leader among themselves, and start again without the data. So they first wait for the <em>later
+ * members</em>, which are not part of the initial membership.
+ *
+ * <p>The delay has a limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member has a
+ * committed origin when the delay ends, this node has lost its disk or has started late. It then starts no election until it has heard
+ * from a leader. It can still vote for other nodes.
+ *
+ * <p>Threading: the owner of the {@link Raft}.
+ */
+final class FirstElection {
+    private int ticksLeft;
+    private boolean isLeaderAwaited;
+
+    /** Starts the delay again. */
+    void delay(final int ticks) {
+        ticksLeft = ticks;
+    }
+
+    /** Ends the delay with the next tick. */
+    void shorten() {
+        ticksLeft = Math.min(ticksLeft, 1);
+    }
+
+    void tick(final Origins origins, final Membership initial) {
+        if (ticksLeft > 0 && --ticksLeft == 0) {
+            isLeaderAwaited |= origins.isAnyCommittedOutside(initial);
+        }
+    }
+
+    boolean isDelayed() {
+        return ticksLeft > 0 || isLeaderAwaited;
+    }
+}
