@@ -84,6 +84,17 @@ public final class RaftStatus {
         return state.persistedIndex();
     }
 
+    /**
+     * Returns the index that this node may report to its peers, for {@link Raft#onCommittedElsewhere} and {@link Raft#onRecalled}. The log
+     * is committed and durable up to that index. Earlier results stay valid.
+     *
+     * <p>The result is 0 while the current term is not durable. After a crash, a leader of an older term could otherwise replace reported
+     * entries. This node would then be told that it has lost them, and would not vote.
+     */
+    public long reportableIndex() {
+        return state.isHardStateDurable() ? Math.min(state.commitIndex(), state.persistedIndex()) : 0;
+    }
+
     /** Returns whether the current term and vote are durable. */
     public boolean isHardStateDurable() {
         return state.isHardStateDurable();

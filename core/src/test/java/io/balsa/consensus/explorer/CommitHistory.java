@@ -11,7 +11,7 @@ import java.util.Arrays;
  *
  * @param terms terms of the committed entries, from index 1
  * @param values their values
- * @param inTerms term in which each one was first seen as committed; leaders of earlier terms need not have it
+ * @param inTerms lowest term in which each one was seen as committed; leaders of earlier terms need not have it
  * @param leaders leader of each term, 0 for none
  */
 record CommitHistory(long[] terms, long[] values, long[] inTerms, int[] leaders) {
@@ -25,11 +25,18 @@ record CommitHistory(long[] terms, long[] values, long[] inTerms, int[] leaders)
      */
     CommitHistory after(final ExploredNode node, final ExploredNode[] nodes) {
         final CommitHistory led = node.raft().isLeader() ? withLeader(node) : this;
-        final CommitHistory committed = led.withCommitted(node, nodes);
+        final CommitHistory committed = led.withCommitted(node, nodes).withLateCommit(node);
         for (final ExploredNode other : nodes) {
             checkLogMatching(node, other);
         }
+        committed.checkReport(node);
         return committed;
+    }
+
+    /** After a crash, the node must reject each leader that may lack the entries that the node has reported. */
+    private void checkReport(final ExploredNode node) {
+        final int index = (int) node.raft().status().reportableIndex();
+        Violation.unless(index == 0 || inTerms[index - 1] <= node.durableTerm(), "early report: node %d reports entry %d, which was committed after its durable term", node.id(), index);
     }
 
     int committedIndex() {
@@ -82,6 +89,18 @@ record CommitHistory(long[] terms, long[] values, long[] inTerms, int[] leaders)
         }
         checkDurable(node, commitIndex, nodes);
         return new CommitHistory(moreTerms, moreValues, moreInTerms, leaders);
+    }
+
+    /** A replaced leader may get its acknowledgements after a later leader has committed the same entries. */
+    private CommitHistory withLateCommit(final ExploredNode node) {
+        final int index = (int) node.raft().commitIndex();
+        final long term = node.raft().term();
+        if (!node.raft().isLeader() || index == 0 || terms[index - 1] != term || inTerms[index - 1] <= term) {
+            return this;
+        }
+        final long[] lower = inTerms.clone();
+        Arrays.setAll(lower, i -> i < index ? Math.min(inTerms[i], term) : inTerms[i]);
+        return new CommitHistory(terms, values, lower, leaders);
     }
 
     /** Entries that a leader commits must be on the disks of a quorum. Otherwise, a power cut loses them. */

@@ -83,6 +83,10 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         return committedUnder;
     }
 
+    long durableTerm() {
+        return durableTerm;
+    }
+
     SimulatedLog durableLog() {
         return durableLog;
     }

@@ -31,6 +31,7 @@ class ExplorerTest {
         "stamps, 3, 10, 2000",
         "snapshot, 3, 8, 2000",
         "emptied, 3, 9, 50",
+        "report, 3, 9, 500",
         "stale, 5, 6, 5000"
     })
     void shouldFindNoViolationInAnyWorld(final String plan, final int nodes, final int depth, final int leastStates) {

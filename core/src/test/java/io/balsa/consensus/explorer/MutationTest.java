@@ -31,8 +31,9 @@ class MutationTest {
         "stamps-not-compared, stamps, 4, mixed histories",
         "snapshot-of-another-history, snapshot, 1, false commit",
         "emptied-node-campaigns, emptied, 4, log matching",
+        "report-before-the-term, report, 7, early report",
         "repaired-node-votes, loss, 5, election safety",
-        "commit-believed-of-a-later-term, stale, 6, a committed entry must not be removed"
+        "commit-believed-of-a-later-term, stale, 5, early report"
     })
     void shouldFindTheShortestPathToAPlantedBug(
             final String mutation, final String plan, final int length, final String property) throws Exception {

@@ -1,5 +1,6 @@
 package io.balsa.consensus.explorer;
 
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.List;
 import io.balsa.consensus.membership.Membership;
@@ -12,7 +13,7 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(stamps(), snapshot(), emptied(), origins());
+        return List.of(stamps(), snapshot(), emptied(), report(), origins());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
@@ -34,6 +35,22 @@ final class RecoveryPlans {
     private static Plan emptied() {
         final OldDisk kept = OldDisk.COMMITTED;
         return cold("emptied", Membership.ofVoters(1, 2), Map.of(Kind.CAMPAIGN, 2, Kind.TIMEOUT, 4), restore(3, kept), new Event(Kind.MEET, 1, kept.ordinal()), new Event(Kind.MEET, 2, kept.ordinal()));
+    }
+
+    /** Nodes 1 and 2 have committed an old entry in a new term. Node 3 has that entry, but does not know the term. */
+    private static Plan report() {
+        final List<Event> prologue = new ArrayList<>();
+        for (int nodeId = 1; nodeId <= 3; nodeId++) {
+            prologue.add(restore(nodeId, OldDisk.FIRST_LEADER));
+        }
+        prologue.add(new Event(Kind.CAMPAIGN, 1, 0));
+        // One exchange for the vote, and one for the first entry of the term.
+        for (final int sender : new int[] {1, 2, 1, 2}) {
+            prologue.add(new Event(Kind.PERSIST, sender, 0));
+            prologue.add(new Event(Kind.DELIVER, 3 - sender, sender));
+        }
+        final Map<Kind, Integer> budget = Map.of(Kind.CAMPAIGN, 1, Kind.PROPOSE, 1, Kind.CRASH, 1);
+        return new Plan("report", 3, THREE, List.of(), false, prologue, true, false, 1, false, false, budget);
     }
 
     private static Event restore(final int nodeId, final OldDisk disk) {
