@@ -23,6 +23,7 @@ final class LeaderReads {
     private final PeerReads peers = new PeerReads();
     private final ReadRounds rounds = new ReadRounds();
     private boolean isLeaseWanted = true;
+    private boolean isLeaseAllowed = true;
     private boolean leaseForfeited;
     private boolean leaseRoundDue;
 
@@ -50,6 +51,14 @@ final class LeaderReads {
             rounds.forgetTimes();
         }
         isLeaseWanted = isWanted;
+    }
+
+    /** Like {@link #wantLease}, but for safety: no wish for a lease overrides it. */
+    void allowLease(final boolean isAllowed) {
+        if (isLeaseAllowed && !isAllowed) {
+            rounds.forgetTimes();
+        }
+        isLeaseAllowed = isAllowed;
     }
 
     /** Requests a round that renews the lease. Called for each heartbeat. */
@@ -114,6 +123,6 @@ final class LeaderReads {
     }
 
     private boolean isLeaseOn() {
-        return isLeaseWanted && state.config().leaseDurationNs() > 0;
+        return isLeaseAllowed && isLeaseWanted && state.config().leaseDurationNs() > 0;
     }
 }

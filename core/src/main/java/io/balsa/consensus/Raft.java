@@ -149,6 +149,20 @@ public class Raft {
     }
 
     /**
+     * Reports whether all members respect leases, which is the default. A member without {@link RaftConfig#leaseDurationNs} may help to
+     * elect another leader during a lease. So while there is such a member, this node has no lease, even if it wants one.
+     */
+    public void allowLease(final boolean isAllowed) {
+        roles.leader().reads().allowLease(isAllowed);
+    }
+
+    /** Returns {@link RaftStatus#holdsLease}. From this call on, the node wants a lease, and renews it with each heartbeat if allowed. */
+    public boolean tryLease(final long nowNs) {
+        wantLease(true);
+        return isLeader() && roles.leader().holdsLease(nowNs);
+    }
+
+    /**
      * Transfers leadership to another voter (dissertation, 3.10). Proposals are rejected during the transfer, at most for an election
      * timeout. {@link RaftOutput#onTransferEnded} reports the end.
      *

@@ -97,6 +97,17 @@ public record RaftConfig(
         return new Builder(nodeId);
     }
 
+    /**
+     * Returns the longest safe {@link #leaseDurationNs}, if the speeds of two clocks differ by at most one percent.
+     *
+     * @param tickNs length of a tick in nanoseconds
+     */
+    public static long safeLeaseNs(final long electionTicks, final long tickNs) {
+        // A voter's timeout can end two ticks early. One tick is lost if the first tick comes directly after the
+        // leader's message. Up to one more is lost if that tick was late, because the second then follows sooner.
+        return (long) (Math.max(0, electionTicks - 2) * tickNs * 0.99);
+    }
+
     /** Returns a builder that starts with these settings. */
     public Builder toBuilder() {
         return new Builder(this);

@@ -102,6 +102,8 @@ final class Cores {
             case RESTORE -> node.restore(OldDisk.of(event));
             case INSTALL -> node.install(OldDisk.of(event));
             case MEET -> node.meet(3, OldDisk.of(event));
+            case IGNORE_LEASES -> node.ignoreLeases();
+            case FORBID_LEASE -> node.forbidLease(clock);
             case CAMPAIGN -> node.raft().campaign();
             case TIMEOUT -> node.timeOut();
             case PROPOSE -> node.propose();

@@ -26,6 +26,10 @@ record Event(Kind kind, int nodeId, int argument) {
         INSTALL,
         /** Only in a prologue: node 3 connects as a later member, with the {@link OldDisk} in the argument. */
         MEET,
+        /** Only in a prologue: the node stops respecting leases. */
+        IGNORE_LEASES,
+        /** Only in a prologue: the node learns that a member ignores leases, and a query asks for a lease afterwards. */
+        FORBID_LEASE,
         /** The node is told to campaign. */
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */

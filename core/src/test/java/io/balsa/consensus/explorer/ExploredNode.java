@@ -174,6 +174,15 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         raft.origins().onReport(laterId, disk.origin());
     }
 
+    void ignoreLeases() {
+        raft.configure(config.toBuilder().leaseDurationNs(0).checkQuorum(false).build());
+    }
+
+    void forbidLease(final long nowNs) {
+        raft.allowLease(false);
+        Violation.unless(!raft.tryLease(nowNs), "node %d keeps a forbidden lease", id());
+    }
+
     private Message stamped(final Message message) {
         return message instanceof Message.Append append && append.values().length > 0 && append.entriesTerm() != append.prevTerm()
                 ? new Message.Stamped(id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)

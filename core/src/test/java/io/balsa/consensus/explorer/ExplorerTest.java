@@ -32,6 +32,7 @@ class ExplorerTest {
         "snapshot, 3, 8, 2000",
         "emptied, 3, 9, 50",
         "report, 3, 9, 500",
+        "mixed, 3, 10, 1000",
         "stale, 5, 6, 5000"
     })
     void shouldFindNoViolationInAnyWorld(final String plan, final int nodes, final int depth, final int leastStates) {

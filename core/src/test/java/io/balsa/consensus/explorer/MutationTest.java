@@ -32,6 +32,7 @@ class MutationTest {
         "snapshot-of-another-history, snapshot, 1, false commit",
         "emptied-node-campaigns, emptied, 4, log matching",
         "report-before-the-term, report, 7, early report",
+        "forbidden-lease-used, mixed, 9, linearizable reads",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 5, early report"
     })

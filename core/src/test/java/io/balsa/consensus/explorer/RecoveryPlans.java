@@ -13,7 +13,7 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(stamps(), snapshot(), emptied(), report(), origins());
+        return List.of(mixed(), report(), emptied(), snapshot(), stamps(), origins());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
@@ -51,6 +51,13 @@ final class RecoveryPlans {
         }
         final Map<Kind, Integer> budget = Map.of(Kind.CAMPAIGN, 1, Kind.PROPOSE, 1, Kind.CRASH, 1);
         return new Plan("report", 3, THREE, List.of(), false, prologue, true, false, 1, false, false, budget);
+    }
+
+    /** The followers run a release that does not respect leases. */
+    private static Plan mixed() {
+        final List<Event> prologue = List.of(new Event(Kind.IGNORE_LEASES, 2, 0), new Event(Kind.IGNORE_LEASES, 3, 0), new Event(Kind.FORBID_LEASE, 1, 0));
+        final Map<Kind, Integer> budget = Map.of(Kind.CAMPAIGN, 1, Kind.LEASE_READ, 2);
+        return new Plan("mixed", 3, THREE, List.of(), true, prologue, false, false, 1, true, false, budget);
     }
 
     private static Event restore(final int nodeId, final OldDisk disk) {

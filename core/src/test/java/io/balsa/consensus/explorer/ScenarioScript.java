@@ -63,6 +63,8 @@ final class ScenarioScript {
             case RESTORE -> comment("node " + id + " starts with the disk " + OldDisk.of(event));
             case INSTALL -> comment("node " + id + " installs a snapshot of the disk " + OldDisk.of(event));
             case MEET -> comment("node " + id + " delays its first election, and gets the origin of node 3");
+            case IGNORE_LEASES -> comment("node " + id + " ignores leases");
+            case FORBID_LEASE -> comment("node " + id + " may have no lease");
             case CAMPAIGN -> directive("campaign " + id);
             case TIMEOUT -> directive("tick-election " + id);
             case PROPOSE -> directive("propose " + id + " data");
