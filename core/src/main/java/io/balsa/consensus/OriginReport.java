@@ -1,6 +1,5 @@
 package io.balsa.consensus;
 
-
 /**
  * What a member knows about the origin of its log. The origin is a random number in one of the first entries; see {@link Origins}.
  *

@@ -300,7 +300,8 @@ public class Raft {
      * Like {@link #installSnapshot(long, long, Membership)}, for a node that uses {@link Origins}. The log keeps its later entries only if
      * {@link #holdsSnapshot} was true. Otherwise the caller must empty its log, durably.
      */
-    public boolean installSnapshot(final long index, final long snapshotTerm, final long snapshotOrigin, final Membership membership) {
+    public boolean installSnapshot(
+            final long index, final long snapshotTerm, final long snapshotOrigin, final Membership membership) {
         if (wantsSnapshot(index) && index <= lastIndex() && isOfOtherLog(index, snapshotOrigin)) {
             roles.follower().discard(index);
         }
@@ -416,13 +417,20 @@ public class Raft {
             final long commitIndex,
             final long readRound) {
         return mayAppend(from, term, prevIndex, prevTerm, entriesTerm, entryCount) && roles.hearLeader(from, term)
- ? roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound)
+                ? roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound)
                 : 0;
     }
 
-    private boolean mayAppend(final int from, final long term, final long prevIndex, final long prevTerm, final long entriesTerm, final int entryCount) {
+    private boolean mayAppend(
+            final int from,
+            final long term,
+            final long prevIndex,
+            final long prevTerm,
+            final long entriesTerm,
+            final int entryCount) {
         final Origins origins = state.origins();
-        return origins.mayFollow(from, term, prevIndex, prevTerm) && origins.mayTake(from, prevIndex, entriesTerm, entryCount);
+        return origins.mayFollow(from, term, prevIndex, prevTerm)
+                && origins.mayTake(from, prevIndex, entriesTerm, entryCount);
     }
 
     /** Handles an append whose entries the caller cannot store: its disk is full. The leader sends the entries again. */
@@ -483,7 +491,16 @@ public class Raft {
      * @param own the stamps in this node's log
      * @return index from which the caller must remove its entries, and then drop the append; or 0
      */
-    public long onTermStamps(final int from, final long term, final long prevIndex, final long prevTerm, final long entriesTerm, final int entryCount, final int prevStamp, final int stamp, final Stamps own) {
+    public long onTermStamps(
+            final int from,
+            final long term,
+            final long prevIndex,
+            final long prevTerm,
+            final long entriesTerm,
+            final int entryCount,
+            final int prevStamp,
+            final int stamp,
+            final Stamps own) {
         if (!mayAppend(from, term, prevIndex, prevTerm, entriesTerm, entryCount)) {
             return 0;
         }

@@ -1,9 +1,9 @@
 package io.balsa.consensus;
 
-import org.jspecify.annotations.Nullable;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.ProgressTracker;
 import io.balsa.consensus.quorum.VoteResult;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the role of a node and the changes between roles (paper, figure 4).
@@ -418,7 +418,9 @@ final class Roles {
      * whenever the leader sends a long message.
      */
     void onPartReceived(final int from) {
-        if (state.role() != Role.FOLLOWER || state.leaderId() != from || state.origins().isForeign(from)) {
+        if (state.role() != Role.FOLLOWER
+                || state.leaderId() != from
+                || state.origins().isForeign(from)) {
             return;
         }
         timer.onHeard();

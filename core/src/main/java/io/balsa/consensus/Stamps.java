@@ -1,6 +1,5 @@
 package io.balsa.consensus;
 
-
 /**
  * The stamps of the terms in a log. With stamps, {@link Raft#onTermStamps} detects a term that had two leaders.
  *

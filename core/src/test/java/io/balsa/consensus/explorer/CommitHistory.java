@@ -36,7 +36,11 @@ record CommitHistory(long[] terms, long[] values, long[] inTerms, int[] leaders)
     /** After a crash, the node must reject each leader that may lack the entries that the node has reported. */
     private void checkReport(final ExploredNode node) {
         final int index = (int) node.raft().status().reportableIndex();
-        Violation.unless(index == 0 || inTerms[index - 1] <= node.durableTerm(), "early report: node %d reports entry %d, which was committed after its durable term", node.id(), index);
+        Violation.unless(
+                index == 0 || inTerms[index - 1] <= node.durableTerm(),
+                "early report: node %d reports entry %d, which was committed after its durable term",
+                node.id(),
+                index);
     }
 
     int committedIndex() {

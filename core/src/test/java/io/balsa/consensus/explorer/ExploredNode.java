@@ -154,7 +154,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         log = disk.log();
         durableLog = log.copy();
         durableTerm = log.termAt(log.lastIndex());
-        raft = new Raft(config, new RecoveredState(firstMembership, durableTerm, 0, log.termTable(), disk.commitIndex(), 0));
+        raft = new Raft(
+                config, new RecoveredState(firstMembership, durableTerm, 0, log.termTable(), disk.commitIndex(), 0));
     }
 
     void install(final OldDisk source) {
@@ -184,8 +185,11 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     }
 
     private Message stamped(final Message message) {
-        return message instanceof Message.Append append && append.values().length > 0 && append.entriesTerm() != append.prevTerm()
-                ? new Message.Stamped(id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)
+        return message instanceof Message.Append append
+                        && append.values().length > 0
+                        && append.entriesTerm() != append.prevTerm()
+                ? new Message.Stamped(
+                        id(), append.to(), log.stampAt(append.prevIndex()), log.stampAt(append.prevIndex() + 1), append)
                 : message;
     }
 
@@ -300,7 +304,9 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     /** This value is unique: each term has one leader, and a leader writes each index once. */
     private long valueOf(final long index) {
-        return usesOrigins ? Forks.valueAt(log, index, raft.term(), id()) : raft.term() * 10_000 + id() * 1_000L + index;
+        return usesOrigins
+                ? Forks.valueAt(log, index, raft.term(), id())
+                : raft.term() * 10_000 + id() * 1_000L + index;
     }
 
     private void request(final Write write) {
@@ -313,7 +319,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     @Override
     protected boolean send(final Message message) {
         sent = Arrays.copyOf(sent, sent.length + 1);
-        sent[sent.length - 1] = usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), stamped(message)) : message;
+        sent[sent.length - 1] =
+                usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), stamped(message)) : message;
         return true;
     }
 

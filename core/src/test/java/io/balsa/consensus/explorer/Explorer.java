@@ -99,16 +99,17 @@ final class Explorer {
 
     /** Elects node 1, and delivers all messages. */
     private World warmWorld() {
-        final World world = settled(World.first(plan, cores), new Event(plan.leases() ? Kind.TIMEOUT : Kind.CAMPAIGN, 1, 0));
+        final World world =
+                settled(World.first(plan, cores), new Event(plan.leases() ? Kind.TIMEOUT : Kind.CAMPAIGN, 1, 0));
         if (!world.node(1).raft().isLeader()) {
             throw new IllegalStateException("node 1 must lead before a warm plan begins: " + world);
         }
         return world;
-}
+    }
 
-private World afterPrologue(final World first) {
-World world = first;
-for (final Event event : plan.prologue()) {
+    private World afterPrologue(final World first) {
+        World world = first;
+        for (final Event event : plan.prologue()) {
             final Event known = event.kind() == Kind.DELIVER ? world.oldest(event.argument(), event.nodeId()) : event;
             prologue.add(known);
             world = world.after(known);

@@ -207,9 +207,10 @@ record Plan(
 
     /** Returns all plans. */
     static List<Plan> all() {
-        final List<Plan> plans = new ArrayList<>(List.of(election(3), storage(3), replication(3), loss(3), joint(3), membership(3), lease(3), stale()));
- plans.addAll(RecoveryPlans.all());
- return plans;
+        final List<Plan> plans = new ArrayList<>(
+                List.of(election(3), storage(3), replication(3), loss(3), joint(3), membership(3), lease(3), stale()));
+        plans.addAll(RecoveryPlans.all());
+        return plans;
     }
 
     /** Returns the plan with a name, for this number of nodes unless the plan defines its own. */
@@ -223,7 +224,12 @@ record Plan(
             case "membership" -> membership(nodes);
             case "lease" -> lease(nodes);
             case "stale" -> stale();
-            default -> RecoveryPlans.all().stream().filter(plan -> plan.name.equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException("no such plan: name=" + name + ", plans=" + names()));
+            default ->
+                RecoveryPlans.all().stream()
+                        .filter(plan -> plan.name.equals(name))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("no such plan: name=" + name + ", plans=" + names()));
         };
     }
 

@@ -98,8 +98,8 @@ final class ScenarioScript {
 
     private static String typeOf(final Message message) {
         if (message instanceof Message.WithOrigin wrapped) {
-return typeOf(wrapped.message());
-} else if (message instanceof Message.VoteRequest) {
+            return typeOf(wrapped.message());
+        } else if (message instanceof Message.VoteRequest) {
             return "MsgVote";
         } else if (message instanceof Message.VoteReply) {
             return "MsgVoteResp";

@@ -166,7 +166,8 @@ final class World {
         if (isForked && event.kind() != Kind.RESTORE) {
             Forks.check(node(event.nodeId()), nodes[position], nodes);
         }
-        final CommitHistory nextHistory = isForked || outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
+        final CommitHistory nextHistory =
+                isForked || outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
         return new World(plan, cores, nextStates, nextUnderWay, nextSpent, nextClock, nextHistory);
     }
 

@@ -177,7 +177,17 @@ public sealed interface Message {
     record Stamped(int from, int to, int prevStamp, int stamp, Append append) implements Message {
         @Override
         public void deliver(final Receiver receiver) {
-            final long fromIndex = receiver.raft().onTermStamps(from, append.term, append.prevIndex, append.prevTerm, append.entriesTerm, append.values.length, prevStamp, stamp, receiver.log()::stampAt);
+            final long fromIndex = receiver.raft()
+                    .onTermStamps(
+                            from,
+                            append.term,
+                            append.prevIndex,
+                            append.prevTerm,
+                            append.entriesTerm,
+                            append.values.length,
+                            prevStamp,
+                            stamp,
+                            receiver.log()::stampAt);
             if (fromIndex == 0) {
                 append.deliver(receiver);
             } else {
