@@ -48,12 +48,23 @@ public record ComparisonRecord(
 
     /** Returns a copy in which {@code question} is replaced. */
     public ComparisonRecord asking(final Question other) {
+        return with(other, remarks);
+    }
+
+    /** Returns a copy with more remarks. */
+    public ComparisonRecord remarking(final List<String> more) {
+        return with(
+                question,
+                Stream.concat(remarks.stream(), more.stream()).distinct().toList());
+    }
+
+    private ComparisonRecord with(final Question asked, final List<String> notes) {
         return new ComparisonRecord(
                 schemaVersion,
                 id,
                 kind,
                 startedAt,
-                other,
+                asked,
                 elapsedSeconds,
                 blocks,
                 settings,
@@ -62,14 +73,8 @@ public record ComparisonRecord(
                 verdicts,
                 allocations,
                 problems,
-                remarks,
+                notes,
                 cutShort);
-    }
-
-    /** Returns a copy with more remarks. */
-    public ComparisonRecord remarking(final List<String> more) {
-        final List<String> all = Stream.concat(remarks.stream(), more.stream()).distinct().toList();
-        return new ComparisonRecord(schemaVersion, id, kind, startedAt, question, elapsedSeconds, blocks, settings, armA, armB, verdicts, allocations, problems, all, cutShort);
     }
 
     /** Returns a copy with the results. */
@@ -77,7 +82,8 @@ public record ComparisonRecord(
             final double seconds,
             final List<Verdict> found,
             final List<AllocationChange> changes,
-            final List<String> troubles) {
+            final List<String> troubles,
+            final boolean wasKilled) {
         return new ComparisonRecord(
                 schemaVersion,
                 id,
@@ -93,29 +99,14 @@ public record ComparisonRecord(
                 changes,
                 troubles,
                 remarks,
-                false);
+                wasKilled);
     }
 
     /** Returns a copy that is marked as invalid because the comparison was killed. */
     ComparisonRecord cutShort(final String reason) {
         final List<String> troubles = new ArrayList<>(problems);
         troubles.add(reason);
-        return new ComparisonRecord(
-                schemaVersion,
-                id,
-                kind,
-                startedAt,
-                question,
-                elapsedSeconds,
-                blocks,
-                settings,
-                armA,
-                armB,
-                verdicts,
-                allocations,
-                troubles,
-                remarks,
-                true);
+        return judged(elapsedSeconds, verdicts, allocations, troubles, true);
     }
 
     /** What was compared. */

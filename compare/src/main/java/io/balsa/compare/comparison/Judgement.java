@@ -42,7 +42,8 @@ public final class Judgement {
                                 ? Gate.unpaired(forks, armA, armB, begun.question(), noise)
                                 : Gate.paired(forks, armA, armB, begun.question()),
                         allocations,
-                        problems(begun, forks));
+                        problems(begun, forks),
+                        false);
     }
 
     /** Judges the forks of a comparison that was killed, and reports that forks are missing. */

@@ -1,5 +1,6 @@
 package io.balsa.compare.fork;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -147,9 +148,11 @@ public record ForkRecord(
 
     /** Returns the wall times of one method of a {@code @Group}, as if the method had a fork of its own. */
     public ForkRecord method(final String name) {
-        final List<Iteration> times = details.methods().getOrDefault(name, List.of()).stream()
-                .map(time -> new Iteration(time, 0, 0, 0, null, null, 0, null))
-                .toList();
+        final List<Iteration> times = new ArrayList<>();
+        for (final double time : details.methods().getOrDefault(name, List.of())) {
+            final Iteration whole = iterations.get(times.size());
+            times.add(new Iteration(time, 0, 0, 0, whole.cpuPressure(), whole.ioPressure(), whole.steal(), null));
+        }
         final Map<String, Double> latencies = new TreeMap<>();
         percentiles.forEach((label, ns) -> {
             if (label.startsWith(name + " ")) {

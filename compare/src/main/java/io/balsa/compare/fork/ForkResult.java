@@ -31,8 +31,6 @@ record ForkResult(
     private static final Pattern WARMUP =
             Pattern.compile("^# Warmup Iteration +\\d+: ([0-9.]+) (?:\\S+ [0-9.]+ )?ns/op.*");
 
-    private static final int SIGNIFICANT_DIGITS = 3;
-
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     static ForkResult failed(final String failure) {
@@ -156,8 +154,7 @@ record ForkResult(
         if (sampled.isMissingNode()) {
             return null;
         }
-        // Single operations may take only nanoseconds, so this histogram starts at 1 ns.
-        final Histogram histogram = new Histogram(1, LatencyHistogram.HIGHEST_NS, SIGNIFICANT_DIGITS);
+        final Histogram histogram = LatencyHistogram.create();
         for (final JsonNode iteration : sampled) {
             for (final JsonNode pair : iteration) {
                 histogram.recordValueWithCount(

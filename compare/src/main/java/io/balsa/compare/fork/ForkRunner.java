@@ -112,10 +112,15 @@ public final class ForkRunner {
                         + failure.get().split(" \\| ", 2)[0]);
         final boolean hungTogether = hung;
         final List<ForkRecord> alone = runApart(contest, block, order, attempt);
-        if (firstFailure(alone).isPresent()) {
+        // The failure must also be repeatable. Otherwise this attempt would hide a build that fails only sometimes.
+        if (firstFailure(alone).isPresent()
+                || (!hungTogether
+                        && firstFailure(run(contest, block, order, SCORED, List.of()))
+                                .isEmpty())) {
             hung = hungTogether;
             return together;
         }
+        hung = false;
         apart.put(contest.plan(), attempt);
         return alone;
     }

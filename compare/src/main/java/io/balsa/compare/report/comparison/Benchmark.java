@@ -11,6 +11,7 @@ import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Verdict;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -110,9 +111,7 @@ record Benchmark(
      */
     static double median(final List<ForkRecord> forks, final Metric metric) {
         return Median.withDefaults()
-                .evaluate(forks.stream()
-                        .mapToDouble(fork -> Math.exp(metric.logOf(fork)))
-                        .toArray());
+                .evaluate(Arrays.stream(metric.logsOf(forks)).map(Math::exp).toArray());
     }
 
     /**

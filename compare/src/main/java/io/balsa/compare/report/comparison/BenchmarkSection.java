@@ -172,34 +172,14 @@ final class BenchmarkSection {
     }
 
     private void appendPlots(final StringBuilder html) {
-        final StripPlot strips = new StripPlot(benchmark);
-        html.append("<div class=\"charts pair\">\n");
-        figure(
-                html,
-                strips.caption() + ". Less is better. Lines show medians, and hollow marks show outliers.",
-                strips.render(armA, armB));
-        final ForkPairs pairs = benchmark.pairs();
-        if (pairs != null) {
-            figure(
-                    html,
-                    "Pairs: " + armB + " against " + armA + " in each block. Higher means slower."
-                            + " The line is the estimate, and the grey area is the margin.",
-                    new PairPlot(benchmark, pairs).render(armA, armB));
-        }
+        final ForkPlots plots = new ForkPlots(benchmark, armA, armB);
+        html.append("<div class=\"charts pair\">\n").append(plots.strips()).append(plots.pairs());
         html.append("</div>\n<div class=\"charts trio\">\n");
         place(html, "order");
         html.append("<div>");
         place(html, "warmup");
         html.append("<p class=\"below\">").append(Words.html(warmUps())).append("</p></div>\n");
-        final ProcessorPlot processor = new ProcessorPlot(benchmark);
-        if (processor.hasData()) {
-            figure(
-                    html,
-                    "Processor time against wall time, " + benchmark.unit().name()
-                            + ". On the dashed line, both times are equal.",
-                    processor.render());
-        }
-        html.append("</div>\n");
+        html.append(plots.clocks()).append("</div>\n");
         place(html, "latency");
     }
 
@@ -209,14 +189,6 @@ final class BenchmarkSection {
                 .append('-')
                 .append(chart)
                 .append("\"></div>\n");
-    }
-
-    private static void figure(final StringBuilder html, final String caption, final Svg svg) {
-        html.append("<figure class=\"drawn\"><figcaption>")
-                .append(Words.html(caption))
-                .append("</figcaption>")
-                .append(svg)
-                .append("</figure>\n");
     }
 
     private String warmUps() {

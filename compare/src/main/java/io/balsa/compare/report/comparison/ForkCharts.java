@@ -27,6 +27,7 @@ final class ForkCharts {
     private static final double PERCENT = 100;
 
     private final Benchmark benchmark;
+    private final List<ForkRecord> measured;
     private final String group;
     private final int forks;
     private final String armA;
@@ -44,12 +45,13 @@ final class ForkCharts {
         this.forks = forks;
         this.armA = armA;
         this.armB = armB;
+        measured = benchmark.forks().stream().filter(ForkPairs::measured).toList();
     }
 
     /** Returns all charts that have data. */
     List<Chart> all() {
         final List<Chart> charts = new ArrayList<>();
-        if (benchmark.armA().isEmpty() && benchmark.armB().isEmpty()) {
+        if (measured.isEmpty()) {
             return charts;
         }
         charts.add(order());
@@ -65,28 +67,21 @@ final class ForkCharts {
         final TimeUnit unit = benchmark.unit();
         final Metric metric = benchmark.metric();
         final List<Double> x = orders();
+        final ToDoubleFunction<ForkRecord> time = fork -> unit.of(Math.exp(metric.logOf(fork)));
         return new Chart(
                 group + "-order",
                 "order",
                 "Run order: " + metric + ", " + unit.name(),
                 x,
                 List.of(
-                        new Chart.Series(
-                                armA,
-                                inOrder(x, benchmark.armA(), fork -> unit.of(Math.exp(metric.logOf(fork)))),
-                                COLOR_A),
-                        new Chart.Series(
-                                armB,
-                                inOrder(x, benchmark.armB(), fork -> unit.of(Math.exp(metric.logOf(fork)))),
-                                COLOR_B)),
+                        new Chart.Series(armA, inOrder(x, benchmark.armA(), time), COLOR_A),
+                        new Chart.Series(armB, inOrder(x, benchmark.armB(), time), COLOR_B)),
                 null,
                 List.of());
     }
 
     private Chart pressure() {
         final List<Double> x = orders();
-        final List<ForkRecord> measured =
-                benchmark.forks().stream().filter(ForkPairs::measured).toList();
         return new Chart(
                 group + "-order",
                 "pressure",
@@ -139,22 +134,19 @@ final class ForkCharts {
     private Chart warmUp() {
         final TimeUnit unit = benchmark.unit();
         final List<Chart.Series> series = new ArrayList<>();
-        int unmeasured = 0;
-        int longest = 0;
-        for (final ForkRecord fork : benchmark.forks()) {
-            if (ForkPairs.measured(fork)) {
-                unmeasured = Math.max(unmeasured, fork.warmup().size());
-                longest = Math.max(
-                        longest, fork.warmup().size() + fork.iterations().size());
-            }
-        }
-        for (final ForkRecord fork : benchmark.forks()) {
-            if (ForkPairs.measured(fork)) {
-                series.add(new Chart.Series(
-                        fork.arm() + " #" + fork.block(),
-                        iterations(fork, longest, unit),
-                        fork.arm().equals(armA) ? COLOR_A : COLOR_B));
-            }
+        final int unmeasured =
+                measured.stream().mapToInt(fork -> fork.warmup().size()).reduce(0, Math::max);
+        final int longest = unmeasured
+                + measured.stream().mapToInt(fork -> fork.iterations().size()).reduce(0, Math::max);
+        for (final ForkRecord fork : measured) {
+            // Warm-ups differ in length. Shift the lines so that all measurements start at the same place.
+            final List<@Nullable Double> y = new ArrayList<>(
+                    Collections.nCopies(unmeasured - fork.warmup().size(), null));
+            fork.warmup().forEach(time -> y.add(time > 0 && Double.isFinite(time) ? unit.of(time) : null));
+            fork.iterations().forEach(iteration -> y.add(unit.of(iteration.time())));
+            y.addAll(Collections.nCopies(longest - y.size(), null));
+            series.add(new Chart.Series(
+                    fork.arm() + " #" + fork.block(), y, fork.arm().equals(armA) ? COLOR_A : COLOR_B));
         }
         return new Chart(
                 group + "-warmup",
@@ -164,16 +156,6 @@ final class ForkCharts {
                 series,
                 null,
                 unmeasured == 0 ? List.of() : List.of(new Chart.Mark(unmeasured + 0.5, "not measured")));
-    }
-
-    private static List<@Nullable Double> iterations(final ForkRecord fork, final int length, final TimeUnit unit) {
-        final List<@Nullable Double> y = new ArrayList<>();
-        fork.warmup().forEach(time -> y.add(time > 0 && Double.isFinite(time) ? unit.of(time) : null));
-        fork.iterations().forEach(iteration -> y.add(unit.of(iteration.time())));
-        while (y.size() < length) {
-            y.add(null);
-        }
-        return y;
     }
 
     Chart latency() {

@@ -43,6 +43,11 @@ public record Scale(double low, double high, boolean logarithmic) {
         return Math.max(0, Math.min(1, share));
     }
 
+    /** Returns the position of a value on a vertical axis, in pixels from the top. */
+    double down(final double value, final int height) {
+        return height * (1 - at(value));
+    }
+
     /** Returns whether a value is within the axis. */
     boolean holds(final double value) {
         return value >= low && value <= high;

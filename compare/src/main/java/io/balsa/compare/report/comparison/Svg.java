@@ -1,6 +1,8 @@
 package io.balsa.compare.report.comparison;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleFunction;
 
 /**
  * A drawing as inline SVG.
@@ -90,6 +92,29 @@ public final class Svg {
         }
         text.append('>').append(Words.html(words)).append("</text>");
         return this;
+    }
+
+    /** Adds the horizontal axis, with its labels and grid lines. */
+    Svg columns(final Scale x, final List<Double> ticks, final int height) {
+        for (final double tick : ticks) {
+            line("grid", x.at(tick), 0, x.at(tick), height);
+            words("tick", "middle", x.at(tick), height + 16, Words.tickTime(tick));
+        }
+        return line("frame", 0, height, 1, height);
+    }
+
+    /** Adds the labels and grid lines of the vertical axis. */
+    Svg rows(final Scale y, final List<Double> ticks, final int height, final DoubleFunction<String> label) {
+        for (final double tick : ticks) {
+            line(tick == 0 ? "zero" : "grid", 0, y.down(tick, height), 1, y.down(tick, height));
+            words("tick", "end", 0, -6, y.down(tick, height) + 4, label.apply(tick));
+        }
+        return this;
+    }
+
+    /** Returns the drawing with a caption, as HTML. */
+    String figure(final String caption) {
+        return "<figure class=\"drawn\"><figcaption>" + Words.html(caption) + "</figcaption>" + this + "</figure>\n";
     }
 
     private void attribute(final String name, final String value) {
