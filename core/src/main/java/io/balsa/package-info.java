@@ -6,7 +6,7 @@
  * <pre>
  *   1  bytes from a socket        gateway/ClientGateway.doWork
  *   2  request on the ring        gateway/RequestDispatcher -> client/IngressRing.offerCommand
- *   3  duty cycle takes a batch   node/ConsensusAgent.doWork -> ClientRequests
+ *   3  duty cycle takes a batch   node/DutyCycle.doWork -> ClientRequests
  *   4  index and term assigned    consensus/Raft.propose -> Leader
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
  *   6  effects leave the core     consensus/Raft.drain -> node/OutputRouter

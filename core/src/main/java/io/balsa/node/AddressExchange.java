@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
-final class AddressExchange implements AnnouncementHandler {
+final class AddressExchange implements Addresses, AnnouncementHandler {
     static final int GUEST_MS = 10_000;
 
     /**
@@ -53,10 +53,9 @@ final class AddressExchange implements AnnouncementHandler {
         }
     }
 
-    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients) {}
+    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients, RaftStatus raft) {}
 
     private final NodeConfig config;
-    private final RaftStatus raft;
     private final AddressFile file;
     private final Consumer<List<Member>> onMembers;
     private final AddressBook book;
@@ -76,56 +75,49 @@ final class AddressExchange implements AnnouncementHandler {
     /** @param onMembers receives the addresses of the current members after each change */
     AddressExchange(
             final NodeConfig config,
-            final RaftStatus raft,
+            final Membership membership,
             final AddressFile file,
             final Consumer<List<Member>> onMembers) {
         this.config = config;
-        this.raft = raft;
         this.file = file;
         this.onMembers = onMembers;
         guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
         rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
         ticksSinceRival = rivalTicks;
-        membership = raft.membership();
+        this.membership = membership;
         book = new AddressBook(config, file.read(), nodeId -> peer(nodeId) != null || isRegular(nodeId));
         known = config.members();
     }
 
     /** Sets the transport and the client port, to which this class passes the addresses. Called before the first duty cycle. */
-    void connect(final Transport transport, final ClientPort clients) {
-        ports = new Ports(transport, new AnnouncementPublisher(transport, NodeParts.GROUP_ID), clients);
+    void connect(final Transport transport, final ClientPort clients, final RaftStatus raft) {
+        ports = new Ports(transport, new AnnouncementPublisher(transport, Replica.GROUP_ID), clients, raft);
         update();
     }
 
-    /** Returns the addresses of this node and its peers, sorted by id. */
-    List<Member> members() {
+    @Override
+    public List<Member> members() {
         return known;
     }
 
-    /**
-     * Returns the ids of this node and its peers, sorted. The caller must not modify the array. When the peers change, this method returns
-     * a new array.
-     */
-    int[] nodeIds() {
+    @Override
+    public int[] nodeIds() {
         return nodeIds;
     }
 
-    /** Returns the highest id of any node that this node has heard of. */
-    int highestId() {
+    @Override
+    public int highestId() {
         return book.nodeIds().max().orElse(0);
     }
 
-    /** Records the id of a node that was added to the cluster but is not running yet. */
-    void reserve(final int nodeId) {
+    @Override
+    public void reserve(final int nodeId) {
         book.reserve(nodeId);
         update();
     }
 
-    /**
-     * Returns whether a node cannot announce addresses because its protocol version is too old. The result is false if the version is
-     * unknown. The version is known only for this node and for connected nodes.
-     */
-    boolean isTooOld(final int nodeId) {
+    @Override
+    public boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
                 ? PartSettings.versions(config).newest()
                 : Objects.requireNonNull(ports).transport().version(nodeId);
@@ -135,7 +127,8 @@ final class AddressExchange implements AnnouncementHandler {
     void tick() {
         final Ports open = Objects.requireNonNull(ports);
         answerRival();
-        boolean isChanged = hasNewGuest || !raft.membership().equals(membership) || book.changeCount() != storedChange;
+        boolean isChanged =
+                hasNewGuest || !open.raft().membership().equals(membership) || book.changeCount() != storedChange;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
@@ -179,8 +172,8 @@ final class AddressExchange implements AnnouncementHandler {
     private void update() {
         final Ports open = Objects.requireNonNull(ports);
         hasNewGuest = false;
-        if (!raft.membership().equals(membership)) {
-            membership = raft.membership();
+        if (!open.raft().membership().equals(membership)) {
+            membership = open.raft().membership();
             peers.forEach(peer -> peer.toldChange = UNTOLD);
         }
         IntStream.of(membership.learners()).forEach(book::reserve);

@@ -30,7 +30,7 @@ final class AdminRequests {
 
     private final int nodeId;
     private final Raft raft;
-    private final NodeStatus status;
+    private final PublishedStatus status;
     private final MembershipRequests memberships;
     private final Newcomers newcomers;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
@@ -48,9 +48,9 @@ final class AdminRequests {
     AdminRequests(
             final NodeConfig config,
             final Raft raft,
-            final NodeStatus status,
+            final PublishedStatus status,
             final LogStore log,
-            final AddressExchange addresses,
+            final Addresses addresses,
             final IntPredicate isConnected,
             final IntPredicate isTooOld,
             final WitnessRule witnessRule) {

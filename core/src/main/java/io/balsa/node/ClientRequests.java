@@ -15,11 +15,9 @@ import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.gateway.CommandOrder;
 import io.balsa.log.LogStore;
-import io.balsa.network.ProtocolVersions;
-import io.balsa.network.Transport;
+import io.balsa.network.Feature;
 import io.balsa.node.snapshot.SnapshotRequests;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
@@ -57,7 +55,7 @@ final class ClientRequests implements IngressHandler {
 
     private final Raft raft;
     private final LogStore log;
-    private final Transport transport;
+    private final Features features;
     private final ReadQueue reads;
     private final SnapshotRequests snapshots;
     private final StateProof proof;
@@ -85,7 +83,7 @@ final class ClientRequests implements IngressHandler {
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
-            final Transport transport,
+            final Features features,
             final WaitingReads reads,
             final ChangeRequests changes,
             final EgressRing egress,
@@ -95,7 +93,7 @@ final class ClientRequests implements IngressHandler {
         whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
         this.raft = raft;
         this.log = log;
-        this.transport = transport;
+        this.features = features;
         this.reads = reads.queries();
         snapshots = reads.snapshots();
         proof = reads.proof();
@@ -216,29 +214,13 @@ final class ClientRequests implements IngressHandler {
         if (!clock.beforeCommand()) {
             return false;
         }
-        if (doAllLimitResponses()) {
+        if (features.isAllowed(Feature.RESPONSE_LIMIT)) {
             return append(EntryType.SESSION_OPEN, buffer, offset, length);
         }
         sessionOpen.putBytes(0, buffer, offset, length);
         final int limit = sessionOpen.getInt(RESPONSE_LIMIT_OFFSET, ByteOrder.LITTLE_ENDIAN);
         sessionOpen.putInt(RESPONSE_LIMIT_OFFSET, SessionOpenPayload.conditional(limit), ByteOrder.LITTLE_ENDIAN);
         return append(EntryType.SESSION_OPEN, sessionOpen, 0, length);
-    }
-
-    /**
-     * Returns whether all members respect a session's limit on the length of responses. The log contains this limit. A member with an older
-     * release ignores this limit, and would store different responses. A member that is not connected is assumed to run an older
-     * release, because its release is not known.
-     */
-    private boolean doAllLimitResponses() {
-        final Membership members = raft.membership();
-        for (int slot = 0; slot < members.memberCount(); slot++) {
-            final int memberId = members.memberAt(slot);
-            if (memberId != nodeId && transport.version(memberId) < ProtocolVersions.RESPONSE_LIMIT) {
-                return false;
-            }
-        }
-        return true;
     }
 
     @Override
@@ -357,8 +339,7 @@ final class ClientRequests implements IngressHandler {
     }
 
     private boolean isLeaderTooOld() {
-        final int version = transport.version(raft.leaderId());
-        return version != ProtocolVersions.NONE && version < ProtocolVersions.FOLLOWER_READS;
+        return features.isBlockedBy(raft.leaderId(), Feature.FOLLOWER_READS);
     }
 
     /**

@@ -1,12 +1,13 @@
 package io.balsa.node;
 
 import io.balsa.client.ClientPort;
+import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
-import io.balsa.consensus.Raft;
 import io.balsa.monitoring.TimeHistogram;
+import java.util.function.ToIntFunction;
 
 /**
- * Receives the requests of clients and operators, and sends the answers.
+ * Receives the requests of clients, and sends the answers.
  *
  * <p>For each request, this class measures how long the request may have waited. That is the time since the last cycle that emptied the
  * ingress ring.
@@ -16,35 +17,19 @@ import io.balsa.monitoring.TimeHistogram;
 final class ClientTraffic {
     private final ClientPort port;
     private final IngressRing ingress;
-    private final ClientRequests requests;
-    private final ChangeRequests changes;
-    private final AdminRequests adminRequests;
-    private final Raft raft;
-    private final StageRecorder stageTimes;
     private final int batch;
     private final TimeHistogram queueTimes = new TimeHistogram();
+    private final ToIntFunction<IngressHandler> batchSource = this::takeBatch;
     /** The requests that are waiting arrived at this time or later. */
     private long waitingSinceNs;
 
+    private long cycleNs;
     private boolean hasBacklog;
 
     /** @param batch maximum number of requests per cycle */
-    ClientTraffic(
-            final ClientPort port,
-            final IngressRing ingress,
-            final ClientRequests requests,
-            final ChangeRequests changes,
-            final AdminRequests adminRequests,
-            final Raft raft,
-            final StageRecorder stageTimes,
-            final int batch) {
+    ClientTraffic(final ClientPort port, final IngressRing ingress, final int batch) {
         this.port = port;
         this.ingress = ingress;
-        this.requests = requests;
-        this.changes = changes;
-        this.adminRequests = adminRequests;
-        this.raft = raft;
-        this.stageTimes = stageTimes;
         this.batch = batch;
     }
 
@@ -57,36 +42,32 @@ final class ClientTraffic {
 
     /** Returns whether another thread has submitted a request that is still waiting. */
     boolean isPending() {
-        return port.isPending() || adminRequests.isPending();
+        return port.isPending();
     }
 
     /**
-     * Passes a batch of client requests to the core, and then the requests of operators. Returns the amount of work.
+     * Passes a batch of client requests to the replica. Returns the amount of work.
      *
      * @param wasIdle whether the node was idle before this cycle; new requests then had no waiting time
      */
-    int submit(final long nowNs, final boolean wasIdle) {
-        final long lastIndex = raft.lastIndex();
-        final int taken = takeBatch(nowNs, wasIdle);
-        stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
-        return taken + adminRequests.doWork();
-    }
-
-    /** Takes a batch from the ingress ring. If a timer has expired, first appends an entry that sets the cluster's clock. */
-    private int takeBatch(final long nowNs, final boolean wasIdle) {
+    int submit(final Replica replica, final long nowNs, final boolean wasIdle) {
         if (wasIdle && !hasBacklog) {
             waitingSinceNs = nowNs;
         }
-        final int timeEntries = requests.startCycle();
+        cycleNs = nowNs;
+        return replica.submit(batchSource, nowNs);
+    }
+
+    private int takeBatch(final IngressHandler requests) {
         final int taken = ingress.poll(requests, batch);
         if (taken > 0) {
-            queueTimes.record(nowNs - waitingSinceNs, taken);
+            queueTimes.record(cycleNs - waitingSinceNs, taken);
         }
         hasBacklog = !ingress.isEmpty();
         if (!hasBacklog) {
-            waitingSinceNs = nowNs;
+            waitingSinceNs = cycleNs;
         }
-        return taken + timeEntries;
+        return taken;
     }
 
     /** Returns a histogram of how long requests waited until the core accepted them. */
@@ -94,16 +75,13 @@ final class ClientTraffic {
         return queueTimes;
     }
 
-    /** Sends the waiting answers. Then records that all commands up to {@code appliedIndex} are answered. */
-    int answer(final long nowNs, final long appliedIndex) {
-        final int answered = changes.doWork() + port.doWork(nowNs);
-        stageTimes.reach(CommandStage.ANSWERED, appliedIndex);
-        return answered;
+    /** Sends the waiting answers. */
+    int answer(final long nowNs) {
+        return port.doWork(nowNs);
     }
 
-    /** Fails the requests of operators. Disconnects the clients, so that they look for another node. */
+    /** Disconnects the clients, so that they look for another node. */
     void close() {
-        adminRequests.close();
         port.close();
     }
 }

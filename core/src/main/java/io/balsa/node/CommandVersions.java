@@ -6,19 +6,15 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogStore;
-import io.balsa.network.ProtocolVersions;
-import io.balsa.network.Transport;
 import io.balsa.statemachine.StateMachine;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Activates a new command version when all members can apply it; see {@link StateMachine#commandVersion}.
  *
- * <p>The leader activates the version with a log entry. The leader uses only the versions that the members have reported on their current
- * connections. An earlier report may be outdated, because a member may have been downgraded since then. If a membership change is in
- * progress, the leader waits for its end, because a new member may run an older build.
+ * <p>The leader activates the version with a log entry. If a membership change is in progress, the leader waits for its end, because a new
+ * member may run an older build.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -29,8 +25,7 @@ final class CommandVersions {
     private final int ownVersion;
     private final Raft raft;
     private final LogStore log;
-    private final Transport transport;
-    private final PeerReports reports;
+    private final Features features;
     private final ApplyAgent apply;
     /** Index of the last entry that this node has appended to activate a command version. Another leader may have replaced that entry. */
     private long raisedIndex;
@@ -43,22 +38,20 @@ final class CommandVersions {
             final int ownVersion,
             final Raft raft,
             final LogStore log,
-            final Transport transport,
-            final PeerReports reports,
+            final Features features,
             final ApplyAgent apply) {
         this.nodeId = nodeId;
         this.ownVersion = ownVersion;
         this.raft = raft;
         this.log = log;
-        this.transport = transport;
-        this.reports = reports;
+        this.features = features;
         this.apply = apply;
     }
 
     /** Activates a newer version if that is possible now. Called once per tick. */
     void tick() {
         if (raft.isLeader() && isInForceKnown() && raft.status().unappliedMembershipIndex() == 0) {
-            final int version = newestOfAllMembers();
+            final int version = features.commonCommandVersion(ownVersion);
             if (version > apply.commandVersion()) {
                 raise(version);
             }
@@ -80,20 +73,7 @@ final class CommandVersions {
      * connects or is upgraded, or when a full disk has space again.
      */
     boolean isSettled() {
-        return isInForceKnown() && (newestOfAllMembers() <= apply.commandVersion() || !hasRoom());
-    }
-
-    private int newestOfAllMembers() {
-        final Membership members = raft.membership();
-        int newest = ownVersion;
-        for (int slot = 0; slot < members.memberCount(); slot++) {
-            final int memberId = members.memberAt(slot);
-            if (memberId != nodeId) {
-                final boolean isConnected = transport.version(memberId) != ProtocolVersions.NONE;
-                newest = Math.min(newest, isConnected ? reports.commandVersionOf(memberId) : 0);
-            }
-        }
-        return newest;
+        return isInForceKnown() && (features.commonCommandVersion(ownVersion) <= apply.commandVersion() || !hasRoom());
     }
 
     private boolean hasRoom() {

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import io.balsa.consensus.Raft;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.node.events.FlightEvents;
@@ -12,18 +11,14 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Connects the duty cycle with the disk work of a node. Other threads do this work, except with {@link ThreadingMode#SHARED_INLINE_SYNC}.
  *
- * <p>A leader steps down if a sync takes too long. A leader with a blocked disk delays the whole cluster, and another node may have a
- * better disk.
- *
  * <p>Threading: the consensus duty cycle.
  */
 final class DiskWork {
     private final int nodeId;
     private final NanoClock clock;
-    private final Raft raft;
+    private final Replica replica;
     private final LogSyncAgent sync;
     private final Agent otherWork;
-    private final StageRecorder stageTimes;
     private final long syncStallNs;
     private final boolean worksInline;
     private long persistedSequence;
@@ -33,16 +28,14 @@ final class DiskWork {
     DiskWork(
             final NodeConfig config,
             final NanoClock clock,
-            final Raft raft,
+            final Replica replica,
             final LogSyncAgent sync,
-            final Agent otherWork,
-            final StageRecorder stageTimes) {
+            final Agent otherWork) {
         nodeId = config.nodeId();
         this.clock = clock;
-        this.raft = raft;
+        this.replica = replica;
         this.sync = sync;
         this.otherWork = otherWork;
-        this.stageTimes = stageTimes;
         syncStallNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS));
         worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
     }
@@ -64,8 +57,7 @@ final class DiskWork {
         }
         persistedSequence = completed;
         noteSlowSyncs();
-        raft.onPersisted(completed);
-        stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
+        replica.onPersisted(completed);
         return 1;
     }
 
@@ -89,14 +81,13 @@ final class DiskWork {
     void tick(final long nowNs) {
         final long syncStartNs = sync.syncStartNs();
         if (syncStartNs != 0) {
-            stepDownWhenSyncStalls(nowNs - syncStartNs);
+            checkSyncTime(nowNs - syncStartNs);
         }
     }
 
-    private void stepDownWhenSyncStalls(final long forNs) {
-        if (syncStallNs > 0 && forNs > syncStallNs && raft.isLeader()) {
-            NodeEvents.syncStalled(nodeId, TimeUnit.NANOSECONDS.toMillis(forNs));
-            raft.stepDown();
+    private void checkSyncTime(final long forNs) {
+        if (syncStallNs > 0 && forNs > syncStallNs) {
+            replica.onSyncStalled(forNs);
         }
     }
 
@@ -110,8 +101,13 @@ final class DiskWork {
         }
         final long startNs = clock.nanoTime();
         final int work = doWork();
-        stepDownWhenSyncStalls(clock.nanoTime() - startNs);
+        checkSyncTime(clock.nanoTime() - startNs);
         return work;
+    }
+
+    /** Shows the counts of syncs to other threads. */
+    void publish() {
+        replica.parts().status().update(sync);
     }
 
     private int doWork() {

@@ -20,10 +20,10 @@ final class InvokedAgents implements AutoCloseable {
     /** Guarded by the lock of this object. */
     private boolean isInCycle;
 
-    InvokedAgents(final NodeParts parts, final ErrorHandler onError, final ErrorHandler onDiskError) {
-        consensus = new AgentInvoker(onError, null, parts.consensusAgent());
-        sync = new AgentInvoker(onError, null, parts.syncAgent());
-        disk = new AgentInvoker(onDiskError, null, parts.diskAgent());
+    InvokedAgents(final Host host, final ErrorHandler onError, final ErrorHandler onDiskError) {
+        consensus = new AgentInvoker(onError, null, host.dutyCycle());
+        sync = new AgentInvoker(onError, null, host.syncAgent());
+        disk = new AgentInvoker(onDiskError, null, host.diskAgent());
     }
 
     void start() {

@@ -6,10 +6,8 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.TimeEntryEncoder;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogStore;
-import io.balsa.network.ProtocolVersions;
-import io.balsa.network.Transport;
+import io.balsa.network.Feature;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -31,7 +29,7 @@ final class LeaderClock {
     private final LongSupplier machineTimeMs;
     private final Raft raft;
     private final LogStore log;
-    private final Transport transport;
+    private final Features features;
     private final ApplyAgent apply;
     private final CommandVersions versions;
     private final boolean isUsed;
@@ -64,14 +62,14 @@ final class LeaderClock {
             final LongSupplier machineTimeMs,
             final Raft raft,
             final LogStore log,
-            final Transport transport,
+            final Features features,
             final ApplyAgent apply,
             final CommandVersions versions,
             final StateMachine stateMachine) {
         this.machineTimeMs = machineTimeMs;
         this.raft = raft;
         this.log = log;
-        this.transport = transport;
+        this.features = features;
         this.apply = apply;
         this.versions = versions;
         isUsed = stateMachine instanceof TimedStateMachine;
@@ -177,21 +175,8 @@ final class LeaderClock {
         return true;
     }
 
-    /**
-     * Returns whether all connected members support time entries. Balsa's first release does not, and would stop when it applies such an
-     * entry. After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}.
-     */
+    /** After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}. */
     private boolean isEntryKnownToMembers() {
-        if (apply.timeMs() != 0) {
-            return true;
-        }
-        final Membership members = raft.membership();
-        for (int slot = 0; slot < members.memberCount(); slot++) {
-            final int version = transport.version(members.memberAt(slot));
-            if (version != ProtocolVersions.NONE && version < ProtocolVersions.COMMAND_VERSIONS) {
-                return false;
-            }
-        }
-        return true;
+        return apply.timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
     }
 }

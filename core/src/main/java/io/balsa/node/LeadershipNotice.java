@@ -3,9 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ServiceCall;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
-import io.balsa.network.ProtocolVersions;
-import io.balsa.network.Transport;
+import io.balsa.network.Feature;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,15 +36,15 @@ final class LeadershipNotice {
     private final NodeConfig config;
     private final Raft raft;
     private final ApplyAgent apply;
-    private final Transport transport;
+    private final Features features;
     private final long tickNs;
     private final List<Told> listeners = new CopyOnWriteArrayList<>();
 
-    LeadershipNotice(final NodeConfig config, final Raft raft, final ApplyAgent apply, final Transport transport) {
+    LeadershipNotice(final NodeConfig config, final Raft raft, final ApplyAgent apply, final Features features) {
         this.config = config;
         this.raft = raft;
         this.apply = apply;
-        this.transport = transport;
+        this.features = features;
         tickNs = tickNs(config);
         raft.wantLease(false);
     }
@@ -83,7 +81,7 @@ final class LeadershipNotice {
 
     /** Notifies the listeners of changes. Called before any message is sent that could help to elect another node. */
     void update(final long nowNs) {
-        final boolean isLeaseSafe = doMembersRespectLeases();
+        final boolean isLeaseSafe = features.isAllowed(Feature.LEASES);
         if (!isLeaseSafe) {
             raft.wantLease(false);
         }
@@ -100,17 +98,6 @@ final class LeadershipNotice {
             // down: the leader of the next term can get a lease, even if it is this node again.
             raft.stepDown();
         }
-    }
-
-    private boolean doMembersRespectLeases() {
-        final Membership members = raft.membership();
-        for (int slot = 0; slot < members.memberCount(); slot++) {
-            final int version = transport.version(members.memberAt(slot));
-            if (version != ProtocolVersions.NONE && version < ProtocolVersions.LEASES) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Notifies the listeners that the node stops. */

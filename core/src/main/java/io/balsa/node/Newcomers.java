@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 final class Newcomers {
     private final NodeConfig config;
     private final RaftStatus raft;
-    private final AddressExchange addresses;
+    private final Addresses addresses;
 
-    Newcomers(final NodeConfig config, final RaftStatus raft, final AddressExchange addresses) {
+    Newcomers(final NodeConfig config, final RaftStatus raft, final Addresses addresses) {
         this.config = config;
         this.raft = raft;
         this.addresses = addresses;

@@ -44,7 +44,7 @@ final class NodeArchive implements Agent, AutoCloseable {
             final NodeConfig config,
             final NodeRecovery recovery,
             final LogOrigin origin,
-            final NodeStatus status,
+            final PublishedStatus status,
             final StateMachine stateMachine) {
         nodeId = config.nodeId();
         final Path directory = config.archiveDirectory();
@@ -170,7 +170,7 @@ final class NodeArchive implements Agent, AutoCloseable {
             Environment environment,
             NodeConfig config,
             LogOrigin origin,
-            NodeStatus status,
+            PublishedStatus status,
             SnapshotStore snapshots,
             String stateMachine,
             AtomicLong gapCount)
@@ -182,7 +182,7 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long appliedIndex() {
-            return status.appliedIndex();
+            return status.get(PublishedStatus.Figure.APPLIED_INDEX);
         }
 
         @Override

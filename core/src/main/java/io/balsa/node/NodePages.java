@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
+import io.balsa.node.PublishedStatus.Figure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ final class NodePages {
     private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeConfig config;
-    private final NodeStatus status;
+    private final PublishedStatus status;
     private final BlockedCalls blocked;
     private final Supplier<@Nullable Throwable> failure;
     private final List<Metric> metrics;
@@ -35,7 +36,7 @@ final class NodePages {
     /** @param failure returns the error that has stopped the node, or null */
     NodePages(
             final NodeConfig config,
-            final NodeStatus status,
+            final PublishedStatus status,
             final BlockedCalls blocked,
             final Supplier<@Nullable Throwable> failure,
             final List<Metric> metrics) {
@@ -80,14 +81,14 @@ final class NodePages {
         if (blockedNs > PartSettings.electionTimeoutNs(config)) {
             return blockedPage(blockedNs);
         }
-        if (status.leaderId() == 0) {
-            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.term());
+        if (status.get(Figure.LEADER_ID) == 0) {
+            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
         }
         if (!status.isUpToDate(longestElectionNs())) {
             return HttpPage.plain(
                     UNAVAILABLE,
-                    "the node is catching up: appliedIndex=" + status.appliedIndex() + ", commitIndex="
-                            + status.commitIndex() + ", state age="
+                    "the node is catching up: appliedIndex=" + status.get(Figure.APPLIED_INDEX) + ", commitIndex="
+                            + status.get(Figure.COMMIT_INDEX) + ", state age="
                             + TimeUnit.NANOSECONDS.toMillis(status.stateAgeNs()) + " ms");
         }
         return HttpPage.plain(OK, "ok");

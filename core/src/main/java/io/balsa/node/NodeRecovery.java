@@ -145,13 +145,19 @@ final class NodeRecovery implements AutoCloseable {
         return snapshots;
     }
 
+    /** Returns the members of the newest snapshot, or the first members if there is none. */
+    Membership membership() {
+        return snapshot == null
+                ? Membership.ofVoters(config.firstMembers())
+                : snapshot.head().membership();
+    }
+
     /** Returns the initial state for the consensus core. */
     RecoveredState recoveredState() {
-        final Membership first = Membership.ofVoters(config.firstMembers());
         final long appliedIndex = appliedIndex();
         final TermTable terms = terms();
         return new RecoveredState(
-                snapshot == null ? first : snapshot.head().membership(),
+                membership(),
                 hardState.term(),
                 hardState.votedFor(),
                 terms,

@@ -30,7 +30,7 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
             final SnapshotWork snapshots,
             final RoleChange roleChange,
             final StageRecorder stageTimes) {
-        super(transport, storage.log(), NodeParts.GROUP_ID, maxAppendBytes);
+        super(transport, storage.log(), Replica.GROUP_ID, maxAppendBytes);
         this.storage = storage;
         this.apply = apply;
         this.reads = reads;

@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.network.Feature;
 import io.balsa.network.IndexReportHandler;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
@@ -33,6 +34,11 @@ final class PartSettings {
         return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
     }
 
+    /** Returns whether {@code peer.version} lets the node use a feature. */
+    static boolean uses(final NodeConfig config, final Feature feature) {
+        return feature.isIn(versions(config).newest());
+    }
+
     /**
      * Returns the newest command version that the node supports. The result is 0 if {@code peer.version} selects an old protocol version
      * that does not support command versions.
@@ -60,6 +66,11 @@ final class PartSettings {
         return Math.max(
                 config.getInt(NodeSetting.SEGMENT_BYTES) / 4,
                 EntryFrame.alignedLength(config.getInt(NodeSetting.MAX_COMMAND_BYTES) + headersBytes));
+    }
+
+    /** Returns the limit for append messages. A follower whose log cannot grow may never have room for a longer message. */
+    static int maxAppendBytes(final NodeConfig config) {
+        return Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config));
     }
 
     static SnapshotPolicy snapshotPolicy(final NodeConfig config) {

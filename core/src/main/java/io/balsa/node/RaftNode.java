@@ -11,17 +11,8 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsConfig;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.LangUtil;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.NoOpIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,61 +31,20 @@ import org.jspecify.annotations.Nullable;
  * later because of an error, the {@link FatalErrorPolicy} gets that error.
  */
 public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
-    private static final int GRACEFUL_STOP_TIMEOUT_MS = 5_000;
-    /** Maximum time to finish writing or loading a snapshot when the node is closed. After that, the snapshot thread is interrupted. */
-    private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
-    /** Pause between two attempts to start a thread. */
-    private static final long RETRY_NS = 100_000_000L;
-    /** With this timeout, closing never interrupts a thread. An interrupt would close the file that the thread writes or syncs. */
-    private static final int NO_TIMEOUT = 0;
-
     private final NodeConfig config;
-    private final NodeParts parts;
     private final OwnClient ownClient = new OwnClient(this);
-    private final FatalErrorPolicy fatalErrors;
-    private final NodeThreads threads;
-    private final @Nullable AgentRunner dutyCycle;
-    private final @Nullable AgentRunner syncCycle;
-    private final @Nullable AgentRunner segmentCycle;
-    private final @Nullable AgentRunner snapshotCycle;
-    private final @Nullable AgentRunner watchCycle;
-    private final @Nullable InvokedAgents invokedAgents;
-    private final Object closeLock = new Object();
-    private final CountDownLatch stopped = new CountDownLatch(1);
-    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    /** Whether a thread is closing the node. If so, that thread signals the stop to {@code awaitStop}. */
-    private volatile boolean closing;
-
-    private volatile boolean closed;
+    private final Host host;
+    private final HostRunner runner;
 
     private RaftNode(
+            final Environment environment,
             final NodeConfig config,
-            final NodeParts parts,
+            final StateMachine stateMachine,
             final FatalErrorPolicy fatalErrors,
-            final ThreadFactory threads) {
+            final HostThreads threads) {
         this.config = config;
-        this.parts = parts;
-        this.fatalErrors = fatalErrors;
-        this.threads = new NodeThreads(threads, config.nodeId());
-        final boolean threaded = config.threadingMode() != ThreadingMode.INVOKER;
-        final boolean ownDiskThreads = config.threadingMode() == ThreadingMode.SHARED;
-        dutyCycle = threaded
-                ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, parts.consensusAgent())
-                : null;
-        syncCycle = ownDiskThreads
-                ? new AgentRunner(parts.syncIdleStrategy(), this::onError, null, parts.syncAgent())
-                : null;
-        segmentCycle = ownDiskThreads
-                ? new AgentRunner(parts.segmentAgent().idleStrategy(), this::onError, null, parts.segmentAgent())
-                : null;
-        snapshotCycle = ownDiskThreads
-                ? new AgentRunner(parts.snapshots().idleStrategy(), this::onSnapshotError, null, parts.diskAgent())
-                : null;
-        watchCycle = threaded
-                ? new AgentRunner(
-                        new SleepingMillisIdleStrategy(BlockedCalls.LOOK_MS), this::onError, null, parts.watchAgent())
-                : null;
-        invokedAgents = threaded ? null : new InvokedAgents(parts, this::onError, this::onSnapshotError);
+        host = new Host(environment, config, stateMachine, published -> new NodeStatus(published, threads));
+        runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close);
     }
 
     /** Starts a node. If a fatal error occurs, the node writes the error to the event log and stops. */
@@ -139,16 +89,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             final FatalErrorPolicy fatalErrors,
             final ThreadFactory threads) {
         final RaftNode node =
-                new RaftNode(config, NodeParts.open(environment, config, stateMachine), fatalErrors, threads);
-        try {
-            node.start();
-            return node;
-        } catch (final OutOfMemoryError e) {
-            // The operating system cannot create another thread.
-            node.failure.set(e);
-            node.closeOnThisThread();
-            throw e;
-        }
+                new RaftNode(environment, config, stateMachine, fatalErrors, new HostThreads(threads, config.nodeId()));
+        node.runner.start();
+        return node;
     }
 
     /** Returns the settings of the node. */
@@ -158,7 +101,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /** Returns the current state of the node. */
     public NodeStatus status() {
-        return parts.status();
+        return host.status();
     }
 
     /**
@@ -166,12 +109,12 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * same metrics to Prometheus.
      */
     public List<Metric> metrics() {
-        return parts.metrics();
+        return host.metrics();
     }
 
     /** Returns the highest index applied to the state machine. */
     public long appliedIndex() {
-        return parts.apply().appliedIndex();
+        return parts().apply().appliedIndex();
     }
 
     /**
@@ -230,7 +173,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     /** @hidden only {@link io.balsa.client.BalsaClient#of} and other clients in the same process use this port */
     @Override
     public LocalPort localPort() {
-        return parts.clientPort().localPort();
+        return host.clientPort().localPort();
     }
 
     @Override
@@ -251,16 +194,15 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /** Returns the node's agents, so that the caller can run each of them itself. Only for the threading mode INVOKER. */
     InvokedAgents invokedAgents() {
-        if (invokedAgents == null) {
-            throw new IllegalStateException("the node's own thread runs its duty cycle: threadingMode="
-                    + config.threadingMode() + "; the caller may run the duty cycle only in the mode INVOKER");
-        }
-        return invokedAgents;
+        return runner.invokedAgents();
     }
 
-    /** Returns the parts of the node, for callers that inspect it. */
-    NodeParts parts() {
-        return parts;
+    Host host() {
+        return host;
+    }
+
+    ReplicaParts parts() {
+        return host.replica().parts();
     }
 
     /**
@@ -270,7 +212,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     leader could then never be sure of its leadership
      */
     public void addLeadershipListener(final LeadershipListener listener) {
-        parts.leadership().add(listener);
+        host.replica().leadership().add(listener);
     }
 
     /**
@@ -293,8 +235,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     including the commit of its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        final CompletableFuture<Membership> done = parts.adminRequests().changeMembership(change);
-        parts.arrivals().wakeUp();
+        final CompletableFuture<Membership> done = parts().adminRequests().changeMembership(change);
+        host.arrivals().wakeUp();
         return done;
     }
 
@@ -304,19 +246,19 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * @return completes on the thread of the duty cycle when the other node is leader, or with a {@link ChangeException}
      */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        final CompletableFuture<Void> done = parts.adminRequests().transferLeadership(targetId);
-        parts.arrivals().wakeUp();
+        final CompletableFuture<Void> done = parts().adminRequests().transferLeadership(targetId);
+        host.arrivals().wakeUp();
         return done;
     }
 
     /** Waits until the node has stopped, because it was closed or because of a fatal error. */
     public void awaitStop() throws InterruptedException {
-        stopped.await();
+        runner.awaitStop();
     }
 
     /** Returns the fatal error that stopped the node, or null if there was none. */
     public @Nullable Throwable failure() {
-        return failure.get();
+        return runner.failure();
     }
 
     /**
@@ -332,176 +274,6 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      */
     @Override
     public void close() {
-        if (Thread.holdsLock(closeLock)) {
-            // This thread is closing the state machine, whose close method has closed the node again.
-            return;
-        }
-        closing = true;
-        if (invokedAgents != null) {
-            invokedAgents.runOutsideCycle(this::closeOnThisThread);
-            return;
-        }
-        if (parts.status().isAgentThread(Thread.currentThread())) {
-            newCloser(() -> {
-                        ownClient.close();
-                        closeAndTell();
-                    })
-                    .start();
-            return;
-        }
-        // Close the client here and not on the closer thread. The caller may be a callback on the client's own thread,
-        // and the closer would then wait forever for that thread to end.
-        ownClient.close();
-        final AtomicReference<@Nullable Throwable> error = new AtomicReference<>();
-        final Thread closer = newCloser(this::closeAndTell);
-        closer.setUncaughtExceptionHandler((thread, thrown) -> error.set(thrown));
-        try {
-            closer.start();
-        } catch (final OutOfMemoryError e) {
-            // The operating system cannot create another thread.
-            closeOnThisThread();
-            return;
-        }
-        NodeThreads.join(closer);
-        final Throwable thrown = error.get();
-        if (thrown != null) {
-            LangUtil.rethrowUnchecked(thrown);
-        }
-    }
-
-    private void closeOnThisThread() {
-        NodeThreads.runUninterrupted(() -> {
-            ownClient.close();
-            closeAndTell();
-        });
-    }
-
-    private Thread newCloser(final Runnable work) {
-        return threads.create(work, "balsa-close-");
-    }
-
-    private void closeAndTell() {
-        try {
-            synchronized (closeLock) {
-                closeOnce();
-            }
-        } finally {
-            stopped.countDown();
-        }
-    }
-
-    private void closeOnce() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        if (dutyCycle != null && failure.get() == null) {
-            depart();
-        }
-        NodeThreads.stop(dutyCycle, NO_TIMEOUT);
-        NodeThreads.stop(watchCycle, NO_TIMEOUT);
-        NodeThreads.stop(syncCycle, NO_TIMEOUT);
-        NodeThreads.stop(segmentCycle, NO_TIMEOUT);
-        NodeThreads.stop(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
-        CloseHelper.close(invokedAgents);
-        parts.close();
-        NodeEvents.closed(config.nodeId());
-    }
-
-    private void start() {
-        start(syncCycle, "balsa-sync-");
-        start(segmentCycle, "balsa-segment-");
-        start(snapshotCycle, "balsa-snapshot-");
-        start(watchCycle, "balsa-watch-");
-        start(dutyCycle, "balsa-");
-        if (invokedAgents != null) {
-            invokedAgents.start();
-        }
-    }
-
-    private void start(final @Nullable AgentRunner runner, final String name) {
-        if (runner != null) {
-            final Thread thread = threads.create(() -> run(runner), name);
-            parts.status().onAgentThread(thread);
-            thread.start();
-        }
-    }
-
-    private void run(final AgentRunner runner) {
-        runner.run();
-        if (!closed) {
-            onError(new IllegalStateException("a thread of the node was interrupted, so the node stops: thread="
-                    + Thread.currentThread().getName() + "; use close() to stop a node"));
-        }
-        if (runner == dutyCycle && failure.get() != null) {
-            tellFailureOnAnotherThread();
-        }
-    }
-
-    /**
-     * Starts the thread that calls the fatal error policy. Calling the policy on one of the node's own threads could deadlock: the policy
-     * may end the process, and a shutdown hook then closes the node and waits for the node's threads.
-     */
-    private void tellFailureOnAnotherThread() {
-        boolean isStarted = false;
-        do {
-            try {
-                threads.create(this::tellFailure, "balsa-failure-").start();
-                isStarted = true;
-            } catch (final OutOfMemoryError e) {
-                // No thread can be started to call the policy, perhaps for the same reason that made the node fail.
-                // Release the callers of awaitStop(), so that they can end the process.
-                if (!closing) {
-                    stopped.countDown();
-                }
-                LockSupport.parkNanos(RETRY_NS);
-            }
-        } while (!isStarted && !closing);
-    }
-
-    private void depart() {
-        parts.gracefulStop().ask();
-        parts.arrivals().wakeUp();
-        try {
-            parts.gracefulStop().await(GRACEFUL_STOP_TIMEOUT_MS);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Ignores errors once the node is being closed, because closing cancels a slow snapshot, and this causes an exception. */
-    private void onSnapshotError(final Throwable error) {
-        if (!closed) {
-            onError(error);
-        }
-    }
-
-    /**
-     * Handles the failure of an agent. Called on the agent's thread, which then ends. In {@code INVOKER} mode, called on the thread that
-     * runs the node.
-     */
-    private void onError(final Throwable error) {
-        final Throwable reason =
-                error instanceof AgentTerminationException && error.getCause() != null ? error.getCause() : error;
-        if (failure.compareAndSet(null, reason)) {
-            parts.consensusAgent().stop(reason);
-            parts.arrivals().wakeUp();
-            if (invokedAgents != null) {
-                invokedAgents.runOutsideCycle(this::tellFailure);
-            }
-        }
-    }
-
-    private void tellFailure() {
-        final Throwable reason = failure.get();
-        if (reason != null) {
-            try {
-                fatalErrors.onFatalError(config.nodeId(), reason);
-            } finally {
-                if (!closing) {
-                    stopped.countDown();
-                }
-            }
-        }
+        runner.close();
     }
 }

@@ -2,7 +2,6 @@ package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.SessionUsers;
-import io.balsa.client.ClientPort;
 import io.balsa.client.SessionGuard;
 import io.balsa.log.LogStore;
 import io.balsa.tls.TlsMode;
@@ -28,7 +27,7 @@ final class SessionOwners implements SessionGuard {
 
     private long unknownSinceNs;
 
-    private SessionOwners(
+    SessionOwners(
             final NodeConfig config,
             final NanoClock clock,
             final ApplyAgent apply,
@@ -41,21 +40,6 @@ final class SessionOwners implements SessionGuard {
         users = apply.users();
         this.log = log;
         this.versions = versions;
-    }
-
-    /**
-     * Gives the client port and the state machine access to each other's information about users. The port needs the owner of each
-     * session. The state machine needs the user of each connection.
-     */
-    static void connect(
-            final NodeConfig config,
-            final NanoClock clock,
-            final ClientPort port,
-            final ApplyAgent apply,
-            final LogStore log,
-            final CommandVersions versions) {
-        port.guardSessions(new SessionOwners(config, clock, apply, log, versions));
-        apply.users().useConnections(port::userOf);
     }
 
     /**

@@ -7,10 +7,9 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Transition;
 import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import java.util.Arrays;
-import java.util.function.IntPredicate;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +30,14 @@ final class WitnessRule {
     private final boolean isThisWitness;
     private final int ownVersion;
     private final Raft raft;
-    private final IntUnaryOperator versionOf;
-    private final IntPredicate isWitness;
+    private final Features features;
 
-    /**
-     * Creates the rule.
-     *
-     * @param versionOf returns the protocol version of a peer that has sent its first message, otherwise {@link ProtocolVersions#NONE}
-     * @param isWitness returns whether a peer that has sent its first message runs as a witness
-     */
-    WitnessRule(
-            final NodeConfig config, final Raft raft, final IntUnaryOperator versionOf, final IntPredicate isWitness) {
+    WitnessRule(final NodeConfig config, final Raft raft, final Features features) {
         nodeId = config.nodeId();
         isThisWitness = config.isOn(NodeSetting.WITNESS);
         ownVersion = PartSettings.versions(config).newest();
         this.raft = raft;
-        this.versionOf = versionOf;
-        this.isWitness = isWitness;
+        this.features = features;
         checkOwnRole();
     }
 
@@ -95,7 +85,7 @@ final class WitnessRule {
                 .filter(voterId -> !now.isVoter(voterId))
                 .toArray();
         for (final int newId : newIds) {
-            if (versionOf(newId) != ProtocolVersions.NONE && isWitness.test(newId) != next.isWitness(newId)) {
+            if (features.isConnected(newId) && features.isWitness(newId) != next.isWitness(newId)) {
                 return refused(
                         Refusal.WITNESS,
                         "newId=" + newId
@@ -114,24 +104,21 @@ final class WitnessRule {
                     "wanted " + next + "; a cluster needs more full voters than witnesses: add a full node first, or"
                             + " remove a witness");
         }
-        for (int slot = 0; slot < next.memberCount(); slot++) {
-            final int memberId = next.memberAt(slot);
-            if (!next.isWitness(memberId) && versionOf(memberId) < ProtocolVersions.WITNESSES) {
-                return refused(
-                        versionOf(memberId) == ProtocolVersions.NONE ? Refusal.NOT_CONNECTED : Refusal.TOO_OLD,
-                        "memberId=" + memberId + "; all nodes must support witnesses: start that node with this release"
-                                + " and without peer.version, or remove it");
-            }
+        final long blockerMask = features.blockerMask(Feature.WITNESSES, next) & ~next.witnessMask();
+        if (blockerMask == 0) {
+            return null;
         }
-        return null;
+        // If this node uses an old version, so do all its connections.
+        final int memberId =
+                Feature.WITNESSES.isIn(ownVersion) ? next.memberAt(Long.numberOfTrailingZeros(blockerMask)) : nodeId;
+        return refused(
+                memberId == nodeId || features.isConnected(memberId) ? Refusal.TOO_OLD : Refusal.NOT_CONNECTED,
+                "memberId=" + memberId + "; all nodes must support witnesses: start that node with this release"
+                        + " and without peer.version, or remove it");
     }
 
     private ChangeException refused(final int refusal, final String details) {
         return ChangeException.explained(CHANGE, nodeId, refusal, details);
-    }
-
-    private int versionOf(final int memberId) {
-        return memberId == nodeId ? ownVersion : versionOf.applyAsInt(memberId);
     }
 
     /**

@@ -1,7 +1,7 @@
 /**
  * Builds a node from its parts and runs them in a loop, the duty cycle.
  *
- * <p>{@link io.balsa.node.RaftNode} builds a node from its {@link io.balsa.node.NodeConfig} and a state machine. {@code ConsensusAgent}
+ * <p>{@link io.balsa.node.RaftNode} builds a node from its {@link io.balsa.node.NodeConfig} and a state machine. {@code DutyCycle}
  * contains the duty cycle. Each cycle reads the inputs from peers, clients, the disk and the clock, and then reads (<em>drains</em>) the
  * outputs of the consensus core once. {@code OutputRouter} passes each output to the part that executes it.
  *

@@ -67,7 +67,8 @@ class BlockedCallsTest {
 
     private HttpPage page(final String path) {
         final NodeConfig config = SteppedCluster.config(1).build();
-        final NodePages pages = new NodePages(config, new NodeStatus(config, clock), blocked, () -> null, List.of());
+        final NodePages pages =
+                new NodePages(config, new PublishedStatus(config, clock), blocked, () -> null, List.of());
         return Objects.requireNonNull(pages.all().get(path)).get();
     }
 }

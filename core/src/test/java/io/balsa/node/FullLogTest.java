@@ -47,7 +47,7 @@ class FullLogTest {
             fill(cluster, client, SEGMENT_BYTES / 2);
             for (int cycle = 0; cycle < slowTicks * CYCLES_PER_TICK; cycle++) {
                 cluster.doWorkWithout(1);
-                cluster.node(1).parts().consensusAgent().doWork();
+                cluster.node(1).host().dutyCycle().doWork();
             }
 
             assertThat(runUntilWritten(cluster, client)).isLessThan(slowTicks);

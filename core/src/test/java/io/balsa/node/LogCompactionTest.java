@@ -33,7 +33,7 @@ class LogCompactionTest {
         try (LocalCluster cluster = newCluster();
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             final RaftNode node = cluster.node(1);
-            final NodeParts parts = node.parts();
+            final ReplicaParts parts = node.parts();
             Spin.until(() -> {
                 cluster.doWork();
                 return client.step(100, 64) >= 0 && client.endedCount() == 100;
@@ -41,8 +41,8 @@ class LogCompactionTest {
             final SnapshotStore store = parts.recovery().snapshots();
             // The node starts a snapshot, which waits for the snapshot thread.
             Spin.until(() -> {
-                parts.consensusAgent().doWork();
-                parts.syncAgent().doWork();
+                node.host().dutyCycle().doWork();
+                node.host().syncAgent().doWork();
                 return client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS;
             });
             final long received = node.appliedIndex() + 1_000;
@@ -134,12 +134,12 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0 && client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
             cluster.start(awayId);
             final RaftNode node = cluster.node(awayId);
-            final NodeParts parts = node.parts();
+            final ReplicaParts parts = node.parts();
             final SnapshotStore store = parts.recovery().snapshots();
             Spin.until(() -> cluster.doWork() >= 0 && store.newestIndex() > 0);
             final SnapshotFile installed = Objects.requireNonNull(store.latest());
             Spin.until(
-                    () -> parts.consensusAgent().doWork() >= 0 && parts.apply().isAwaitingRestore());
+                    () -> node.host().dutyCycle().doWork() >= 0 && parts.apply().isAwaitingRestore());
             try (SnapshotWriter writer = store.newWriter(store.nextHead(
                     installed.head().index() + NUMBERS, 1, parts.raft().membership()))) {
                 writer.publish();

@@ -61,7 +61,7 @@ class NodeAddressTest {
             change(ClusterOperation.LEAD, 2);
             client.command(0L);
             // The other nodes need their time-out to elect a leader, so node 2 cannot name it to the client.
-            node(2).parts().consensusAgent().stop(new IllegalStateException("planted"));
+            node(2).host().dutyCycle().stop(new IllegalStateException("planted"));
             stop(2);
 
             assertThat(client.command(1L)).isEqualTo(7);
@@ -79,7 +79,7 @@ class NodeAddressTest {
             awaitSameAddresses();
             client.command(1L);
             client.command(0L);
-            node(1).parts().consensusAgent().stop(new IllegalStateException("planted"));
+            node(1).host().dutyCycle().stop(new IllegalStateException("planted"));
             stop(1);
 
             assertThat(client.command(1L)).isEqualTo(7);

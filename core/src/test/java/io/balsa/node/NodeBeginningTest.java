@@ -297,10 +297,10 @@ class NodeBeginningTest {
     }
 
     private static void stepWithoutDiskWork(final LocalCluster cluster, final int nodeId) {
-        final NodeParts parts = cluster.node(nodeId).parts();
+        final Host host = cluster.node(nodeId).host();
         cluster.doWorkWithout(nodeId);
-        parts.consensusAgent().doWork();
-        parts.syncAgent().doWork();
+        host.dutyCycle().doWork();
+        host.syncAgent().doWork();
     }
 
     /** The log gets its origin with the upgrade. After the loss of all data, another client gets the same session id. */

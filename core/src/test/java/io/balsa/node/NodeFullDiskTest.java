@@ -194,10 +194,10 @@ class NodeFullDiskTest {
             run(cluster, () -> client.step(10_000, 64) >= 0 && kept.baseIndex() > 1_000);
             cluster.start(slowId);
             // The snapshot thread of this node does not run, so it receives no part of the snapshot.
-            final NodeParts slow = cluster.node(slowId).parts();
+            final ReplicaParts slow = cluster.node(slowId).parts();
             final BooleanSupplier cycle = () -> cluster.doWorkWithout(slowId)
-                            + slow.consensusAgent().doWork()
-                            + slow.syncAgent().doWork()
+                            + cluster.node(slowId).host().dutyCycle().doWork()
+                            + cluster.node(slowId).host().syncAgent().doWork()
                     >= 0;
             while (cycle.getAsBoolean() && client.endedCount() < 20_000) {
                 client.step(20_000, 64);

@@ -23,20 +23,23 @@ class NodeStatusTest {
     @TempDir
     private Path directory;
 
+    private final HostThreads threads = new HostThreads(Thread::new, 1);
     private final NodeStatus status = new NodeStatus(
-            NodeConfig.builder()
-                    .clusterId(7)
-                    .nodeId(1)
-                    .members(new Member(1, "unused", 1, 2))
-                    .dataDirectory(Path.of("unused"))
-                    .build(),
-            SystemNanoClock.INSTANCE);
+            new PublishedStatus(
+                    NodeConfig.builder()
+                            .clusterId(7)
+                            .nodeId(1)
+                            .members(new Member(1, "unused", 1, 2))
+                            .dataDirectory(Path.of("unused"))
+                            .build(),
+                    SystemNanoClock.INSTANCE),
+            threads);
     private long sum;
 
     @Test
     void shouldAllocateNoMemoryWhenRead() throws Exception {
-        status.onAgentThread(Thread.currentThread());
-        status.onAgentThread(new Thread());
+        threads.onAgentThread(Thread.currentThread());
+        threads.onAgentThread(new Thread());
 
         final long fewestBytes = Allocation.leastBytesPerRound(this::runRound);
 

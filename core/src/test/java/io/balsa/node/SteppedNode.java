@@ -26,7 +26,7 @@ public final class SteppedNode {
         sync = node.invokedAgents().sync();
         disk = node.invokedAgents().disk();
         // The simulator waits between two steps. So work for the node must always wake it.
-        node.parts().arrivals().prepareToWait();
+        node.host().arrivals().prepareToWait();
     }
 
     /** Starts a node; see {@link RaftNode#launch}. */
@@ -50,7 +50,7 @@ public final class SteppedNode {
 
     /** Returns whether a sync was requested. */
     public boolean isSyncRequested() {
-        return node.parts().syncAgent().isRequested();
+        return node.host().syncAgent().isRequested();
     }
 
     /** Does the requested syncs and a step of the other work on the log. */
@@ -65,7 +65,7 @@ public final class SteppedNode {
 
     /** Returns the time until the next tick in nanoseconds, by the clock of the node. */
     public long untilNextTickNs() {
-        return node.parts().consensusAgent().untilNextTickNs();
+        return node.host().dutyCycle().untilNextTickNs();
     }
 
     /** Requests the id and the settings of a new node; see {@link AdminRequests#join}. */
@@ -75,7 +75,7 @@ public final class SteppedNode {
 
     /** Returns the address that this node has for itself or one of its peers, null for any other node. */
     public @Nullable Member addressOf(final int nodeId) {
-        return node.parts().addresses().members().stream()
+        return node.host().addresses().members().stream()
                 .filter(member -> member.nodeId() == nodeId)
                 .findFirst()
                 .orElse(null);
@@ -83,7 +83,7 @@ public final class SteppedNode {
 
     /** Returns whether a peer is connected and has sent its first message. */
     public boolean isConnected(final int peerId) {
-        return node.parts().isConnected(peerId);
+        return node.parts().features().isConnected(peerId);
     }
 
     /** Appends an entry on a leader, without a client. Returns false if the core rejects it. */

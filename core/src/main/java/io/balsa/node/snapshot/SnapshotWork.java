@@ -7,7 +7,6 @@ import io.balsa.log.SegmentedLog;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.SnapshotMessageHandler;
 import io.balsa.network.SnapshotPublisher;
-import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -38,7 +37,6 @@ public final class SnapshotWork {
      *
      * @param nodeIds returns the ids of this node and its peers
      * @param egress receives the answers to clients
-     * @param wakeConsensus wakes the duty cycle; called on the snapshot thread
      */
     public SnapshotWork(
             final SnapshotPolicy policy,
@@ -46,18 +44,17 @@ public final class SnapshotWork {
             final NanoClock clock,
             final LocalReplica replica,
             final EgressRing egress,
-            final Runnable wakeConsensus) {
+            final SnapshotChannel channel) {
         origin = replica.origin();
         final SegmentedLog log = replica.log();
         final SnapshotStore store = replica.store();
         final ApplyAgent apply = replica.apply();
-        final SnapshotRing in = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
-        final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
+        final Runnable wakeConsensus = channel.wakeConsensus;
         writer = new SnapshotAgent(store, wakeConsensus);
-        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, in, out, wakeConsensus);
+        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, channel.in, channel.out, wakeConsensus);
         final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
         idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
-        exchange = new SnapshotExchange(replica.raft(), store, in, out, idleStrategy::wake);
+        exchange = new SnapshotExchange(replica.raft(), store, channel.in, channel.out, idleStrategy::wake);
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
         final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
         final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());

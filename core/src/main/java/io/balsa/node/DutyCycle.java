@@ -1,49 +1,44 @@
 package io.balsa.node;
 
+import io.balsa.network.Transport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the duty cycle of a node. {@link #cycle} shows the order of the steps.
+ * The only loop of a host. {@link #cycle} shows the order of the steps.
  *
  * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
  * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
  *
  * <p>Threading: one thread. Errors: any exception ends the agent with an {@link AgentTerminationException}.
  */
-final class ConsensusAgent implements Agent {
+final class DutyCycle implements Agent {
     private final CyclePace pace;
-    private final PeerExchange peers;
+    private final Transport peers;
+    private final AddressExchange addresses;
     private final ClientTraffic clients;
-    private final RaftDriver core;
     private final DiskWork disk;
-    private final StateWork state;
-    private final AvailabilityCheck availability;
-    private final StatusPublisher status;
+    private final Replica replica;
     private final BooleanSupplier isPending;
 
     private volatile @Nullable Throwable stopReason;
 
-    ConsensusAgent(
+    DutyCycle(
             final CyclePace pace,
-            final PeerExchange peers,
+            final Transport peers,
+            final AddressExchange addresses,
             final ClientTraffic clients,
-            final RaftDriver core,
             final DiskWork disk,
-            final StateWork state,
-            final AvailabilityCheck availability,
-            final StatusPublisher status) {
+            final Replica replica) {
         this.pace = pace;
         this.peers = peers;
+        this.addresses = addresses;
         this.clients = clients;
-        this.core = core;
         this.disk = disk;
-        this.state = state;
-        this.availability = availability;
-        this.status = status;
-        isPending = () -> disk.isPending() || clients.isPending() || state.isPending();
+        this.replica = replica;
+        isPending = () -> disk.isPending() || clients.isPending() || replica.isPending();
     }
 
     @Override
@@ -70,19 +65,22 @@ final class ConsensusAgent implements Agent {
         // Inputs
         int work = pace.takeInArrivals(isPending) + clients.receive();
         final long nowNs = pace.beginCycle();
+        replica.compareExceptions();
         work += peers.doWork(nowNs);
-        work += clients.submit(nowNs, pace.wasIdle());
+        work += clients.submit(replica, nowNs, pace.wasIdle());
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
 
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
-        work += core.drain(nowNs);
+        work += replica.drain(nowNs);
         disk.startSync();
-        work += state.doWork();
-        work += clients.answer(nowNs, state.appliedIndex());
+        work += replica.apply();
+        work += clients.answer(nowNs);
+        replica.onAnswersSent();
         work += disk.doWorkInline();
-        status.update();
+        replica.publish();
+        disk.publish();
         return work;
     }
 
@@ -90,12 +88,9 @@ final class ConsensusAgent implements Agent {
         if (!pace.takeTick(nowNs)) {
             return 0;
         }
-        core.tick(nowNs, pace.missedTicks());
-        availability.tick();
-        status.tick(nowNs, availability.rejectsWrites());
-        peers.tick();
+        replica.tick(nowNs, pace.missedTicks());
+        addresses.tick();
         disk.tick(nowNs);
-        state.tick();
         return 1;
     }
 
@@ -105,8 +100,7 @@ final class ConsensusAgent implements Agent {
      */
     @Override
     public void onClose() {
-        status.close();
-        core.close();
+        replica.close();
         clients.close();
         disk.close();
     }

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
 import org.agrona.concurrent.AgentRunner;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class NodeThreads {
+final class HostThreads {
     private final ThreadFactory factory;
     private final int nodeId;
+    private volatile long[] agentIds = new long[0];
 
-    NodeThreads(final ThreadFactory factory, final int nodeId) {
+    HostThreads(final ThreadFactory factory, final int nodeId) {
         this.factory = factory;
         this.nodeId = nodeId;
     }
@@ -24,6 +26,23 @@ final class NodeThreads {
         final Thread thread = factory.newThread(work);
         thread.setName(name + nodeId);
         return thread;
+    }
+
+    /** Records the thread of an agent. */
+    synchronized void onAgentThread(final Thread thread) {
+        final long[] ids = Arrays.copyOf(agentIds, agentIds.length + 1);
+        ids[ids.length - 1] = thread.getId();
+        agentIds = ids;
+    }
+
+    /** Returns whether an agent runs or has run on this thread. */
+    boolean isAgentThread(final Thread thread) {
+        return Arrays.stream(agentIds).anyMatch(id -> id == thread.getId());
+    }
+
+    /** Returns the ids of the threads that run agents. The caller must not modify the array. */
+    long[] agentIds() {
+        return agentIds;
     }
 
     /** Stops an agent, if it has a thread of its own. Interrupts that thread after the timeout, or never if the timeout is 0. */

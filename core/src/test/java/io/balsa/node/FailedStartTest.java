@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.junit.jupiter.api.Test;
 
-class NodePartsTest {
+class FailedStartTest {
     private final List<String> closed = new ArrayList<>();
     private final NodeConfig.Builder config = SmallNode.config()
             .clusterId(42)

@@ -1,0 +1,62 @@
+package io.balsa.network;
+
+/**
+ * The features of the peer protocol: the version that brings each one, and whether a disconnected member delays it.
+ *
+ * <p>The release of a disconnected member is not known. A feature waits for such a member if an older release would silently do something
+ * else. It does not wait if the cluster needs the feature while a member is down, or if the feature concerns only one connection.
+ */
+public enum Feature {
+    /** A follower asks its leader to confirm reads. */
+    FOLLOWER_READS(2, Absent.IGNORED),
+    /** Nodes send the origin (random id) of their logs. */
+    LOG_ORIGINS(3, Absent.AWAITED),
+    /** A node reads the maximum response length from the log. An older node would store different responses. */
+    RESPONSE_LIMIT(3, Absent.AWAITED),
+    /** A node reads the command version from the log and from snapshots. */
+    COMMAND_VERSIONS(3, Absent.AWAITED),
+    /** The log has entries that set the clock. An older node stops when it applies one. */
+    TIME_ENTRIES(3, Absent.IGNORED),
+    /** A voter respects the lease of a leader. An older voter may help to elect another leader during a lease. */
+    LEASES(3, Absent.IGNORED),
+    /** Nodes send hashes of their states. */
+    STATE_HASHES(4, Absent.IGNORED),
+    /** Nodes announce their addresses. */
+    ANNOUNCEMENTS(5, Absent.IGNORED),
+    /** Nodes report their zones, and understand entries and snapshots that contain the two-zone rule for commits. */
+    ZONES(6, Absent.AWAITED),
+    /** A leader recognizes witnesses, and follows the rules for changing a membership that has witnesses. */
+    WITNESSES(7, Absent.AWAITED),
+    /** A node whose state machine has thrown an exception asks whether the others threw it too. */
+    EXCEPTION_COUNTS(8, Absent.IGNORED),
+    /** State hashes are compared. The JSON codec of older releases encodes the same state as other bytes, which give another hash. */
+    COMPARABLE_HASHES(8, Absent.IGNORED);
+
+    private enum Absent {
+        AWAITED,
+        IGNORED
+    }
+
+    private final int sinceVersion;
+    private final Absent absent;
+
+    Feature(final int sinceVersion, final Absent absent) {
+        this.sinceVersion = sinceVersion;
+        this.absent = absent;
+    }
+
+    /** Returns the first protocol version with this feature. */
+    public int sinceVersion() {
+        return sinceVersion;
+    }
+
+    /** Returns whether a protocol version has this feature; false for {@link ProtocolVersions#NONE}. */
+    public boolean isIn(final int version) {
+        return version >= sinceVersion;
+    }
+
+    /** Returns whether a member keeps this feature off. The version of a disconnected member is {@link ProtocolVersions#NONE}. */
+    public boolean isBlockedBy(final int version) {
+        return version == ProtocolVersions.NONE ? absent == Absent.AWAITED : !isIn(version);
+    }
+}

@@ -1,0 +1,24 @@
+package io.balsa.node;
+
+import io.balsa.client.EgressRing;
+import io.balsa.network.NetworkCounters;
+import io.balsa.node.snapshot.SnapshotChannel;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * What a host lends to a replica. The host creates, runs and closes all of it.
+ *
+ * @param timeMs time of day of this machine, in milliseconds since 1970
+ * @param replies takes the answers to clients
+ * @param gatewayId identifies the requests that came through the host's client port
+ */
+record HostServices(
+        NanoClock clock,
+        LongSupplier timeMs,
+        EgressRing replies,
+        long gatewayId,
+        SnapshotChannel snapshots,
+        Addresses addresses,
+        NetworkCounters networkCounters,
+        StageRecorder stageTimes) {}
