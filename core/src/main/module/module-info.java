@@ -17,6 +17,10 @@ module io.balsa.core {
     requires static info.picocli;
     requires static com.fasterxml.jackson.databind;
     opens io.balsa.kv.tools to info.picocli;
+    opens io.balsa.kv.tools.cluster to info.picocli;
+    opens io.balsa.kv.tools.data to info.picocli;
+    opens io.balsa.kv.tools.keys to info.picocli;
+    opens io.balsa.kv.tools.server to info.picocli;
 
     // A service, its nodes and its clients
     exports io.balsa.statemachine;

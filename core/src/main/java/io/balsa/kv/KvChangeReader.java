@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvItemLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

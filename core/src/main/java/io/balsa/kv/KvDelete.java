@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
 import org.agrona.MutableDirectBuffer;
 
 /**

@@ -5,11 +5,13 @@ public final class KvException extends RuntimeException {
     private final KvStatus status;
     private final long revision;
 
-    KvException(final KvStatus status, final String message) {
+    /** @hidden only the store uses it */
+    public KvException(final KvStatus status, final String message) {
         this(status, 0, message);
     }
 
-    KvException(final KvStatus status, final long revision, final String message) {
+    /** @hidden only the store uses it */
+    public KvException(final KvStatus status, final long revision, final String message) {
         super(message);
         this.status = status;
         this.revision = revision;

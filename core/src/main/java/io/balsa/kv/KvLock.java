@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
+import io.balsa.kv.protocol.KvLockKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,5 +1,8 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

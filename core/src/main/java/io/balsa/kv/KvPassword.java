@@ -1,10 +1,7 @@
 package io.balsa.kv;
 
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import io.balsa.kv.protocol.KvPasswordKeys;
 import java.security.SecureRandom;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The data with which the store checks a password. The data does not contain the password itself.
@@ -19,42 +16,13 @@ import javax.crypto.spec.PBEKeySpec;
  * @param verifier hash of the key
  */
 public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
-    /** Length of a salt in bytes. */
-    static final int SALT_LENGTH = 16;
-    /** Length of keys and verifiers in bytes. */
-    static final int KEY_LENGTH = 32;
-
-    static final int DEFAULT_ITERATIONS = 100_000;
-
     /** Creates the data with which the store can later check the given password. Takes about a tenth of a second. */
     public static KvPassword of(final String password) {
-        final byte[] salt = new byte[SALT_LENGTH];
+        final byte[] salt = new byte[KvPasswordKeys.SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
-        return new KvPassword(salt, DEFAULT_ITERATIONS, hash(key(password, salt, DEFAULT_ITERATIONS)));
-    }
-
-    /** Returns whether the key that a client sent was derived from the correct password. */
-    boolean accepts(final byte[] key) {
-        return MessageDigest.isEqual(verifier, hash(key));
-    }
-
-    static byte[] key(final String password, final byte[] salt, final int iterations) {
-        // Append a newline, because the key derivation does not accept an empty password.
-        final char[] characters = (password + '\n').toCharArray();
-        try {
-            return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                    .generateSecret(new PBEKeySpec(characters, salt, iterations, KEY_LENGTH * Byte.SIZE))
-                    .getEncoded();
-        } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM does not support PBKDF2WithHmacSHA256", e);
-        }
-    }
-
-    static byte[] hash(final byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return new KvPassword(
+                salt,
+                KvPasswordKeys.DEFAULT_ITERATIONS,
+                KvPasswordKeys.hash(KvPasswordKeys.key(password, salt, KvPasswordKeys.DEFAULT_ITERATIONS)));
     }
 }

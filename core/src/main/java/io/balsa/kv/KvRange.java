@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.protocol.KvText;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 

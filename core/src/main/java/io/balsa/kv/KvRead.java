@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.Arrays;
 import java.util.Comparator;
 import org.agrona.MutableDirectBuffer;
@@ -15,14 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread until the read is encoded. Ownership: arrays are not copied and must not change.
  */
 public final class KvRead implements KvOperation {
-    /** Indexes of the options in an encoded read. */
-    static final int LIMIT = 0;
-
-    static final int MIN_MOD_REVISION = 1;
-    static final int MAX_MOD_REVISION = 2;
-    static final int MIN_CREATE_REVISION = 3;
-    static final int MAX_CREATE_REVISION = 4;
-    static final int VALUE_OFFSET = 5;
     private static final int OPTIONS = KvItemLayout.READ_OPTIONS_LENGTH / Long.BYTES;
 
     private final KvRange range;
@@ -49,7 +43,7 @@ public final class KvRead implements KvOperation {
 
     /** Limits the result to this many records. 0, the default, means no limit. */
     public KvRead limit(final long records) {
-        options[LIMIT] = records;
+        options[KvItemLayout.LIMIT] = records;
         return this;
     }
 
@@ -73,15 +67,15 @@ public final class KvRead implements KvOperation {
 
     /** Omits records whose last change was before revision {@code least} or after revision {@code most}. 0 means no bound. */
     public KvRead modRevisions(final long least, final long most) {
-        options[MIN_MOD_REVISION] = least;
-        options[MAX_MOD_REVISION] = most;
+        options[KvItemLayout.MIN_MOD_REVISION] = least;
+        options[KvItemLayout.MAX_MOD_REVISION] = most;
         return this;
     }
 
     /** Omits records that were created before revision {@code least} or after revision {@code most}. 0 means no bound. */
     public KvRead createRevisions(final long least, final long most) {
-        options[MIN_CREATE_REVISION] = least;
-        options[MAX_CREATE_REVISION] = most;
+        options[KvItemLayout.MIN_CREATE_REVISION] = least;
+        options[KvItemLayout.MAX_CREATE_REVISION] = most;
         return this;
     }
 
@@ -104,7 +98,7 @@ public final class KvRead implements KvOperation {
         if (offset < 0) {
             throw new IllegalArgumentException("value offset out of range: offset=" + offset + "; use 0 or more");
         }
-        options[VALUE_OFFSET] = offset;
+        options[KvItemLayout.VALUE_OFFSET] = offset;
         return this;
     }
 
@@ -164,7 +158,7 @@ public final class KvRead implements KvOperation {
     }
 
     long mostRecords() {
-        return options[LIMIT] > 0 ? options[LIMIT] : Long.MAX_VALUE;
+        return options[KvItemLayout.LIMIT] > 0 ? options[KvItemLayout.LIMIT] : Long.MAX_VALUE;
     }
 
     byte[] after() {
@@ -180,7 +174,7 @@ public final class KvRead implements KvOperation {
     }
 
     int valueOffset() {
-        return (int) options[VALUE_OFFSET];
+        return (int) options[KvItemLayout.VALUE_OFFSET];
     }
 
     boolean hasValues() {
@@ -191,9 +185,9 @@ public final class KvRead implements KvOperation {
     KvRead continued(final long firstRevision, final long doneCount, final byte[] lastKey) {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);
-        if (options[LIMIT] > 0) {
+        if (options[KvItemLayout.LIMIT] > 0) {
             // A slice can end exactly at the limit. One further record then shows that there are more.
-            rest.options[LIMIT] = Math.max(1, options[LIMIT] - doneCount);
+            rest.options[KvItemLayout.LIMIT] = Math.max(1, options[KvItemLayout.LIMIT] - doneCount);
         }
         rest.flags = flags;
         rest.order = order;

@@ -2,6 +2,8 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.protocol.KvResultLayout;
+import io.balsa.kv.protocol.KvText;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,8 +27,12 @@ public record KvRecord(
         long modRevision,
         long changeCount,
         long leaseId) {
-    /** Decodes a record in the layout of {@link KvResultLayout}. */
-    static KvRecord decode(final DirectBuffer buffer, final int offset) {
+    /**
+     * Decodes a record in the layout of {@link KvResultLayout}.
+     *
+     * @hidden only the store uses it
+     */
+    public static KvRecord decode(final DirectBuffer buffer, final int offset) {
         final byte[] key = new byte[KvResultLayout.keyLength(buffer, offset)];
         final byte[] value = new byte[KvResultLayout.heldLength(buffer, offset)];
         buffer.getBytes(offset + KvResultLayout.RECORD_HEADER_LENGTH, key);

@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

@@ -82,8 +82,12 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(enable, users, roles);
     }
 
-    /** Returns a copy that contains only the given user and that user's roles. The password is omitted. */
-    KvRights of(final String userName) {
+    /**
+     * Returns a copy that contains only the given user and that user's roles. The password is omitted.
+     *
+     * @hidden only the store uses it
+     */
+    public KvRights of(final String userName) {
         final User user = users.get(userName);
         if (user == null) {
             return NONE;
@@ -93,9 +97,12 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(isEnabled, Map.of(userName, new User(null, user.roles())), own);
     }
 
-    /** Returns the password of a user, or null if the user has none or does not exist. */
-    @Nullable
-    KvPassword passwordOf(final String userName) {
+    /**
+     * Returns the password of a user, or null if the user has none or does not exist.
+     *
+     * @hidden only the store uses it
+     */
+    public @Nullable KvPassword passwordOf(final String userName) {
         final User user = users.get(userName);
         return user == null ? null : user.password();
     }
@@ -122,8 +129,10 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     /**
      * Finds the user's permitted ranges that contain {@code key}, and returns the highest end of these ranges. The result is empty if one
      * of them has no upper bound, and null if no permitted range contains the key.
+     *
+     * @hidden only the store uses it
      */
-    byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
+    public byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);
         return user == null ? null : KvCoverage.coveredTo(ranges(user, isWrite), key);
     }
@@ -140,12 +149,17 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return allowed;
     }
 
-    byte[] encode() {
+    /** @hidden only the store uses it */
+    public byte[] encode() {
         return KvRightsCodec.encode(this);
     }
 
-    /** @throws IllegalArgumentException if the bytes do not contain rights */
-    static KvRights decode(final ByteBuffer bytes) {
+    /**
+     * @throws IllegalArgumentException if the bytes do not contain rights
+     *
+     * @hidden only the store uses it
+     */
+    public static KvRights decode(final ByteBuffer bytes) {
         return KvRightsCodec.decode(bytes);
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.kv;
 
-import io.balsa.kv.tools.ServerProgram;
 import java.util.concurrent.Callable;
 
 /** Main class of a process that runs one node of the key-value store. {@code --help} shows its options. */
@@ -22,7 +21,6 @@ public final class KvServer implements Callable<Integer> {
     /** Runs the node until it stops, and returns the exit code. */
     @Override
     public Integer call() {
-        CommandLineLibrary.require();
-        return ServerProgram.run(arguments);
+        return Programs.run("io.balsa.kv.tools.server.ServerProgram", arguments);
     }
 }

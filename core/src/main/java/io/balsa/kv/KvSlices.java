@@ -1,5 +1,9 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,6 +2,15 @@ package io.balsa.kv;
 
 import io.balsa.codec.BufferAccess;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.machine.KvGuard;
+import io.balsa.kv.machine.KvKeys;
+import io.balsa.kv.machine.KvLeases;
+import io.balsa.kv.machine.KvParts;
+import io.balsa.kv.machine.StoreRoom;
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvRequest;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreHash;
 import io.balsa.kv.store.StoreLoader;
@@ -24,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Every key has a version: the log index of the command that last changed it. A version is never reused, even if a key is removed
  * and created again.
  *
- * <p>{@link KvRequestLayout} and {@link KvResponseLayout} define requests and responses. An invalid request changes nothing, and gets
+ * <p>{@link KvRequestLayout} and {@link io.balsa.kv.protocol.KvResponseLayout} define requests and responses. An invalid request changes nothing, and gets
  * the same response on every replica.
  *
  * <p>{@code -XX:MaxDirectMemorySize} limits the memory of the store, see {@link #canTake}. A committed command is always applied, even if
  * the store then exceeds the limit.
  *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed until the method returns. The response writer needs a capacity of at
- * least {@link KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
+ * least {@link io.balsa.kv.protocol.KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
 public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
@@ -212,7 +221,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.operations.answer(response);
     }
 
-    /** {@inheritDoc} The credentials are the token of a login, see {@link KvLogin#token}. */
+    /** {@inheritDoc} The credentials are the token of a login, see {@link io.balsa.kv.protocol.KvLogin#token}. */
     @Override
     public void checkAdministrator(final byte[] credentials) {
         checkAdministrator("", credentials);
@@ -230,13 +239,21 @@ public final class KvStateMachine implements TimedStateMachine {
         return new KvGuard(() -> parts.access.callers());
     }
 
-    /** See {@link KvCallers#of}. */
-    KvCallers callers() {
+    /**
+     * See {@link KvCallers#of}.
+     *
+     * @hidden only the store uses it
+     */
+    public KvCallers callers() {
         return publishedCallers;
     }
 
-    /** Returns the store and the classes that work on it. Loading a snapshot replaces all of them. */
-    KvParts parts() {
+    /**
+     * Returns the store and the classes that work on it. Loading a snapshot replaces all of them.
+     *
+     * @hidden only the store uses it
+     */
+    public KvParts parts() {
         return parts;
     }
 

@@ -8,9 +8,9 @@ public enum KvStatus {
     NOT_FOUND(1),
     /** The key's value or version is not the expected one; nothing was changed. */
     MISMATCH(2),
-    /** The value would be longer than {@link KvRequestLayout#MAX_VALUE_LENGTH}; nothing was changed. */
+    /** The value would be longer than {@link io.balsa.kv.protocol.KvRequestLayout#MAX_VALUE_LENGTH}; nothing was changed. */
     VALUE_TOO_LARGE(3),
-    /** The request does not have the format of {@link KvRequestLayout}; nothing was changed. */
+    /** The request does not have the format of {@link io.balsa.kv.protocol.KvRequestLayout}; nothing was changed. */
     MALFORMED(4),
     /** The store does not know the operation or the format; nothing was changed. */
     UNSUPPORTED(5),
@@ -37,7 +37,7 @@ public enum KvStatus {
     PERMISSION_DENIED(14),
     /** The ranges to delete contain more than {@link KvDelete#MAX_KEYS} keys, or the conditions compare too many; nothing was changed. */
     TOO_MANY_KEYS(15),
-    /** A client has raised an alarm, see {@link KvAlarmLayout}; nothing was changed. */
+    /** A client has raised an alarm, see {@link io.balsa.kv.protocol.KvAlarmLayout}; nothing was changed. */
     ALARM(16);
 
     private static final KvStatus[] BY_CODE = values();

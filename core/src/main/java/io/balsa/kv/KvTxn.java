@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;

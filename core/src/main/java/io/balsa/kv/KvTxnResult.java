@@ -1,5 +1,8 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

@@ -1,5 +1,9 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;

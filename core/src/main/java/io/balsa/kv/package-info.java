@@ -3,29 +3,18 @@
  *
  * <pre>
  *   KvStateMachine   applies commands and answers queries, and limits the memory
- *     KvOperations   finds the method for each operation
- *     KvKeys         puts, appends, deletes and reads one key
- *     KvRevisions    reads revisions and changes, and sets the limits of the history
- *     KvTransactions conditions and operations
- *     KvLeases       leases and their timers
- *     KvReads        reads of ranges, also at earlier revisions; a long read is deferred, and continues in slices
- *     KvChangeFeed   changes since a revision
- *     KvAccess       users, their tokens, and what their roles permit (KvRights)
- *       KvPermits    the rights that each operation needs; KvTokens, KvCallers and KvDenials tell known clients from unknown ones
- *     KvAlarms       alarms that clients have raised
+ *     machine/       executes each operation, and checks the rights
  *     store/         the off-heap trees and the history; history/ has the limits that clients set
- *     KvRequest*     layout, encoder and validated view of requests
- *     KvResponse*    layout of responses
  *   KvClient         typed calls over BalsaClient
  *     KvTxn          a transaction, of KvCompare, KvPut, KvDelete and KvRead
  *     KvTxnResult    its results: KvRecords of KvRecord
  *     KvPagedRead    a read that needs several responses; KvSlices has its position if it is deferred
  *     KvPagedTxn     the records of a transaction that did not fit into its response
- *     KvItemLayout, KvResultLayout   byte layouts of transactions and results
  *     KvWatchHub     passes changes to many KvWatcher instances
  *     KvUsers        changes users and roles; KvLogin proves who a client is
  *     KvLock         locks and elections, with a lease that KvRenewal renews; KvLockKeys describes their keys
- *   KvServer, ClusterCommand, LogCommand, BackupCommand   main classes, which only call tools/
+ *   protocol/        requests and responses as bytes
+ *   KvServer, ClusterCommand, LogCommand, BackupCommand   main classes, which start the programs in tools/
  *   tools/           scripts/cluster, scripts/log and scripts/backup, and the main class of a node
  * </pre>
  *

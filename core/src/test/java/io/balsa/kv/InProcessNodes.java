@@ -1,8 +1,8 @@
 package io.balsa.kv;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.kv.tools.ClusterProcesses;
-import io.balsa.kv.tools.NodeProcess;
+import io.balsa.kv.tools.nodes.ClusterProcesses;
+import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;

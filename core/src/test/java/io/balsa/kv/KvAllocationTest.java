@@ -3,6 +3,9 @@ package io.balsa.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.testing.Allocation;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;

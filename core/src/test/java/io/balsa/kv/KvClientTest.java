@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
+import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

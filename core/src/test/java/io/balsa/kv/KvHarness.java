@@ -2,6 +2,10 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.machine.StoreRoom;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.ArrayList;
@@ -16,21 +20,20 @@ public final class KvHarness implements AutoCloseable {
     /** Offset of requests in their buffer, because they do not start at 0 in a log either. */
     static final int OFFSET = 40;
 
-    final KvStateMachine machine;
-    final ManualTimers timers = new ManualTimers();
+    public final KvStateMachine machine;
+    public final ManualTimers timers = new ManualTimers();
     final Response response;
     private final Command command = new Command();
     private final UnsafeBuffer request;
     private int requestLength;
     /** Applies the same commands, if there is one. */
-    @Nullable
-    KvHarness replica;
+    public @Nullable KvHarness replica;
 
-    KvHarness() {
+    public KvHarness() {
         this(64 * 1024);
     }
 
-    KvHarness(final int responseCapacity) {
+    public KvHarness(final int responseCapacity) {
         this(responseCapacity, new StoreRoom());
     }
 
@@ -125,11 +128,11 @@ public final class KvHarness implements AutoCloseable {
                 + " length=" + KvResponseLayout.valueLength(response.buffer, 0);
     }
 
-    void apply(final byte[] command) {
+    public void apply(final byte[] command) {
         applyQuietly(new UnsafeBuffer(command), 0, command.length);
     }
 
-    void applyQuietly(final DirectBuffer buffer, final int offset, final int length) {
+    public void applyQuietly(final DirectBuffer buffer, final int offset, final int length) {
         if (replica != null) {
             replica.applyQuietly(buffer, offset, length);
         }
@@ -143,24 +146,24 @@ public final class KvHarness implements AutoCloseable {
         machine.apply(command, response);
     }
 
-    long index() {
+    public long index() {
         return command.index;
     }
 
     /** Gives the next command the index after this one. */
-    void continueAfter(final long index) {
+    public void continueAfter(final long index) {
         command.index = index;
     }
 
     /** Returns a copy of the last response. */
-    byte[] responseBytes() {
+    public byte[] responseBytes() {
         final byte[] bytes = new byte[response.length];
         response.buffer.getBytes(0, bytes);
         return bytes;
     }
 
     /** Activates a command version. The initial version is 0. */
-    void raiseVersion(final int version) {
+    public void raiseVersion(final int version) {
         command.version = version;
     }
 
@@ -168,27 +171,27 @@ public final class KvHarness implements AutoCloseable {
         return applyRequest(KvRequestLayout.DELETE_IF_VERSION, expected, key, "");
     }
 
-    String deleteIfValue(final String key, final String expected) {
+    public String deleteIfValue(final String key, final String expected) {
         return applyRequest(KvRequestLayout.DELETE_IF_VALUE, 0, key, expected);
     }
 
-    String put(final String key, final String value) {
+    public String put(final String key, final String value) {
         return applyRequest(KvRequestLayout.PUT, 0, key, value);
     }
 
-    String delete(final String key) {
+    public String delete(final String key) {
         return applyRequest(KvRequestLayout.DELETE, 0, key, "");
     }
 
-    String append(final String key, final String suffix) {
+    public String append(final String key, final String suffix) {
         return applyRequest(KvRequestLayout.APPEND, 0, key, suffix);
     }
 
-    String compareVersion(final String key, final long expected, final String value) {
+    public String compareVersion(final String key, final long expected, final String value) {
         return applyRequest(KvRequestLayout.COMPARE_VERSION, expected, key, value);
     }
 
-    String compareValue(final String key, final String expected, final String value) {
+    public String compareValue(final String key, final String expected, final String value) {
         final DirectBuffer keyBytes = bytes(key);
         final DirectBuffer expectedBytes = bytes(expected);
         final DirectBuffer valueBytes = bytes(value);
@@ -223,7 +226,7 @@ public final class KvHarness implements AutoCloseable {
                 + " of " + KvResponseLayout.valueLength(response.buffer, 0);
     }
 
-    String get(final String key) {
+    public String get(final String key) {
         return get(key, 0);
     }
 
@@ -263,7 +266,7 @@ public final class KvHarness implements AutoCloseable {
         return query(request, OFFSET, requestLength);
     }
 
-    KvStatus query(final DirectBuffer buffer, final int offset, final int length) {
+    public KvStatus query(final DirectBuffer buffer, final int offset, final int length) {
         response.length = 0;
         machine.query(buffer, offset, length, response);
         return KvStatus.of(KvResponseLayout.status(response.buffer, 0));

@@ -14,13 +14,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Tests revisions and history through the client's calls. The client calls the state machine directly. */
-class KvHistoryTest {
+public class KvHistoryTest {
     private static final byte[] KEY = "key".getBytes(UTF_8);
 
     private final KvHarness kv = new KvHarness();
     private final KvClient client = clientOf(kv);
 
-    static KvClient clientOf(final KvHarness kv) {
+    public static KvClient clientOf(final KvHarness kv) {
         return new KvClient(
                 command -> {
                     synchronized (kv) {

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.KvCompare.Property;
 import io.balsa.kv.KvCompare.Relation;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.KvReads;
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;
@@ -211,7 +215,7 @@ class KvLargeReadsTest {
     @Test
     @Thorough
     void shouldLimitOnlyTheConditionsThatCompareKeyByKey() {
-        try (LargeStore store = filled(HistoryLimits.NOTHING, KvConditions.MOST_KEYS)) {
+        try (LargeStore store = filled(HistoryLimits.NOTHING, KvItemLayout.MAX_COMPARED_KEYS)) {
             final KvTxn byValue = KvTxn.create().when(KvCompare.value(KvRange.all(), Relation.EQUAL, VALUE));
             assertThat(store.client.transact(byValue).isThen()).isTrue();
             store.put(KEYS, VALUE);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.KvLeases;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Thorough;

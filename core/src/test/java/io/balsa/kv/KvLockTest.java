@@ -8,6 +8,8 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.NoLeaderException;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvLockKeys;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.testing.Seeds;
 import java.util.Arrays;
 import java.util.Iterator;

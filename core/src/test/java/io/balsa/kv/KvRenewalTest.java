@@ -2,6 +2,9 @@ package io.balsa.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResultLayout;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.agrona.concurrent.UnsafeBuffer;

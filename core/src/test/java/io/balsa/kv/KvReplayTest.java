@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;

@@ -5,6 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.fuzz.Fuzz;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvPasswordKeys;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.testing.MemorySnapshot;
 import java.util.Arrays;
@@ -16,8 +25,8 @@ import org.junit.jupiter.api.Test;
 final class KvRequestFuzzTest {
     private static final int REQUESTS = 250;
     private static final byte[] TOKEN = new byte[KvLogin.TOKEN_LENGTH];
-    private static final KvPassword PASSWORD =
-            new KvPassword(new byte[KvPassword.SALT_LENGTH], 1, KvPassword.hash(new byte[KvPassword.KEY_LENGTH]));
+    private static final KvPassword PASSWORD = new KvPassword(
+            new byte[KvPasswordKeys.SALT_LENGTH], 1, KvPasswordKeys.hash(new byte[KvPasswordKeys.KEY_LENGTH]));
 
     @Test
     void shouldAnswerEveryRequestAndKeepReplicasEqual() {
@@ -111,7 +120,7 @@ final class KvRequestFuzzTest {
             case 13 ->
                 KvLogin.request(
                         KvRequestLayout.LOGIN,
-                        ("\0".repeat(TOKEN.length + KvPassword.KEY_LENGTH) + user(fuzz)).getBytes(UTF_8));
+                        ("\0".repeat(TOKEN.length + KvPasswordKeys.KEY_LENGTH) + user(fuzz)).getBytes(UTF_8));
             case 14 -> KvLogin.request(KvRequestLayout.SALT, user(fuzz).getBytes(UTF_8));
             case 15 ->
                 fuzz.oneIn(4)

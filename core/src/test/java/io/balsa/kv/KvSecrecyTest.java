@@ -4,6 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvPasswordKeys;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.kv.protocol.KvText;
 import io.balsa.testing.Seeds;
 import java.util.Arrays;
 import java.util.List;
@@ -14,9 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /** Two stores that differ only in values that a user may not read must give that user the same answers, byte for byte. */
 final class KvSecrecyTest {
-    private static final byte[] SALT = new byte[KvPassword.SALT_LENGTH];
+    private static final byte[] SALT = new byte[KvPasswordKeys.SALT_LENGTH];
     /** The data of the password "pw", with one round of hashing. */
-    static final KvPassword QUICK = new KvPassword(SALT, 1, KvPassword.hash(KvPassword.key("pw", SALT, 1)));
+    static final KvPassword QUICK = new KvPassword(SALT, 1, KvPasswordKeys.hash(KvPasswordKeys.key("pw", SALT, 1)));
     /** The user ann may read and write the keys that begin with "b", and may only write those that begin with "c". */
     static final KvRights RIGHTS = new KvRights(
             true,

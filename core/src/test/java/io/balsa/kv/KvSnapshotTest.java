@@ -3,6 +3,7 @@ package io.balsa.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;

@@ -2,6 +2,9 @@ package io.balsa.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.KvTokens;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvUserSession;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Spin;
 import java.util.ArrayList;

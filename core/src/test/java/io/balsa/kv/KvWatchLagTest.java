@@ -3,6 +3,8 @@ package io.balsa.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.StoreRoom;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.testing.Spin;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import java.io.IOException;

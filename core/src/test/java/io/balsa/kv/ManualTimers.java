@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Timers that expire when a test moves the clock. */
-final class ManualTimers implements Timers {
+public final class ManualTimers implements Timers {
     private final Map<Long, Long> expiries = new HashMap<>();
     private long timeMs = 1_000_000;
     /** Number of calls of {@link #schedule} so far. */
@@ -15,7 +15,7 @@ final class ManualTimers implements Timers {
     long term = 1;
 
     /** Moves the clock in one step, as the first entry of a new leader does. */
-    void jump(final TimedStateMachine machine, final long ms) {
+    public void jump(final TimedStateMachine machine, final long ms) {
         timeMs += ms;
         while (true) {
             final Map.Entry<Long, Long> first = expiries.entrySet().stream()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A simple model of the store: a copy of all records for each revision. Keys and values are text with one byte per character, so their order is
  * that of unsigned bytes. All answers are text.
  */
-final class RevisionModel {
+public final class RevisionModel {
     private final NavigableMap<Long, NavigableMap<String, Entry>> states = new TreeMap<>();
     private NavigableMap<String, Entry> records = new TreeMap<>();
     private long revision = 1;
@@ -24,8 +24,8 @@ final class RevisionModel {
     record Entry(String value, long created, long modified, long count, long lease) {}
 
     /** @param to null for one key, empty if there is no upper bound */
-    record Range(String from, @Nullable String to) {
-        KvRange encoded() {
+    public record Range(String from, @Nullable String to) {
+        public KvRange encoded() {
             final byte[] first = from.getBytes(ISO_8859_1);
             return to == null ? KvRange.key(first) : new KvRange(first, to.getBytes(ISO_8859_1), false);
         }
@@ -35,14 +35,14 @@ final class RevisionModel {
         }
     }
 
-    sealed interface Operation permits Put, Delete, Read, Txn {}
+    public sealed interface Operation permits Put, Delete, Read, Txn {}
 
-    record Put(String key, String value, long lease, boolean keepsValue, boolean keepsLease, boolean previous)
+    public record Put(String key, String value, long lease, boolean keepsValue, boolean keepsLease, boolean previous)
             implements Operation {}
 
-    record Delete(Range range, boolean previous) implements Operation {}
+    public record Delete(Range range, boolean previous) implements Operation {}
 
-    record Read(
+    public record Read(
             Range range,
             long revision,
             int limit,
@@ -54,30 +54,31 @@ final class RevisionModel {
             long mostCreated)
             implements Operation {}
 
-    record Condition(
+    public record Condition(
             Range range, KvCompare.Property property, KvCompare.Relation relation, long number, String value) {}
 
-    record Txn(List<Condition> conditions, List<Operation> then, List<Operation> otherwise) implements Operation {}
+    public record Txn(List<Condition> conditions, List<Operation> then, List<Operation> otherwise)
+            implements Operation {}
 
-    RevisionModel() {
+    public RevisionModel() {
         states.put(revision, new TreeMap<>());
     }
 
-    long revision() {
+    public long revision() {
         return revision;
     }
 
-    long compacted() {
+    public long compacted() {
         return compacted;
     }
 
     /** Forgets old revisions, as the store did. */
-    void compact(final long toRevision) {
+    public void compact(final long toRevision) {
         compacted = toRevision;
         states.headMap(toRevision, false).clear();
     }
 
-    String apply(final Txn txn) {
+    public String apply(final Txn txn) {
         final NavigableMap<String, Entry> before = new TreeMap<>(records);
         for (final boolean isPut : new boolean[] {true, false}) {
             final String refusal = refusal(txn, before, isPut);
@@ -90,12 +91,12 @@ final class RevisionModel {
         return answer;
     }
 
-    String query(final Read read) {
+    public String query(final Read read) {
         final String refusal = refusal(read);
         return refusal == null ? run(read) : refusal;
     }
 
-    void end() {
+    public void end() {
         if (hasChanged) {
             hasChanged = false;
             revision++;
@@ -103,7 +104,7 @@ final class RevisionModel {
         }
     }
 
-    void put(final String key, final String value, final long lease) {
+    public void put(final String key, final String value, final long lease) {
         final Entry old = records.get(key);
         hasChanged = true;
         final long next = revision + 1;
@@ -111,12 +112,12 @@ final class RevisionModel {
                 key, new Entry(value, old == null ? next : old.created, next, old == null ? 1 : old.count + 1, lease));
     }
 
-    void append(final String key, final String suffix) {
+    public void append(final String key, final String suffix) {
         final Entry old = records.get(key);
         put(key, old == null ? suffix : old.value + suffix, old == null ? 0 : old.lease);
     }
 
-    boolean remove(final String key) {
+    public boolean remove(final String key) {
         final boolean existed = records.remove(key) != null;
         hasChanged |= existed;
         return existed;
@@ -279,7 +280,7 @@ final class RevisionModel {
     }
 
     /** Returns an answer of the store as text. */
-    static String text(final KvResult result) {
+    public static String text(final KvResult result) {
         if (result instanceof KvTxnResult txn) {
             final StringBuilder answer = new StringBuilder(txn.isThen() ? "then[" : "else[");
             txn.results().forEach(nested -> answer.append(text(nested)).append(';'));

@@ -3,9 +3,9 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.MembershipChange;
-import io.balsa.kv.KvLogin;
-import io.balsa.kv.KvRequestLayout;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.log.LogCursor;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;

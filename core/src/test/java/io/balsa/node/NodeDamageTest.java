@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
-import io.balsa.kv.tools.VerifiedDirectory;
+import io.balsa.kv.tools.data.VerifiedDirectory;
 import io.balsa.log.CatchUpMark;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.LogConfig;

@@ -1,9 +1,9 @@
 package io.balsa.simulation;
 
-import io.balsa.kv.KvRequestEncoder;
-import io.balsa.kv.KvRequestLayout;
-import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;

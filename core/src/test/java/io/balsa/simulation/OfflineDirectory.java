@@ -3,7 +3,7 @@ package io.balsa.simulation;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
-import io.balsa.kv.tools.VerifiedDirectory;
+import io.balsa.kv.tools.data.VerifiedDirectory;
 import io.balsa.log.CutTail;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.DirectoryInspector;

@@ -1,6 +1,6 @@
 package io.balsa.upgrade;
 
-import io.balsa.kv.KvRequestLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.upgrade.MixedCluster.Build;
 import io.balsa.upgrade.MixedCluster.Node;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
-import io.balsa.kv.KvCallers;
-import io.balsa.kv.KvLeaseLayout;
-import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvLogin;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

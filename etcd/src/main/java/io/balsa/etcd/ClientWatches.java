@@ -1,16 +1,16 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
-import io.balsa.kv.KvCallers;
 import io.balsa.kv.KvChange;
-import io.balsa.kv.KvChanges;
-import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvRange;
-import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvWatch;
 import io.balsa.kv.KvWatchHub;
 import io.balsa.kv.KvWatcher;
+import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
 import java.util.List;

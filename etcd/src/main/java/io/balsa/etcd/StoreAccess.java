@@ -1,10 +1,10 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
-import io.balsa.kv.KvLogin;
-import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;

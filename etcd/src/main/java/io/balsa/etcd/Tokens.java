@@ -1,6 +1,6 @@
 package io.balsa.etcd;
 
-import io.balsa.kv.KvLogin;
+import io.balsa.kv.protocol.KvLogin;
 import java.util.HexFormat;
 
 /** Reads the tokens that clients send. Threading: stateless. */

@@ -6,7 +6,7 @@ import io.balsa.etcd.KvMessages.PutRequest;
 import io.balsa.etcd.KvMessages.RequestOp;
 import io.balsa.etcd.KvMessages.TxnRequest;
 import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRequestLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRequestLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Collection;

@@ -2,16 +2,16 @@ package io.balsa.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.KvAlarmLayout;
-import io.balsa.kv.KvChanges;
-import io.balsa.kv.KvHistory;
-import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
-import io.balsa.kv.KvRequestLayout;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvAlarmLayout;
+import io.balsa.kv.protocol.KvChanges;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 

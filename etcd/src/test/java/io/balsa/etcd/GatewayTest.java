@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.balsa.etcd.ApiClient.Call;
-import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvPut;
-import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvTxn;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvResponses;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.Event;

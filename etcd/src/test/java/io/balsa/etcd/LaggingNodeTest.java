@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
-import io.balsa.kv.KvCallers;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.machine.KvCallers;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;

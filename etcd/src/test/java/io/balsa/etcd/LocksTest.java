@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
-import io.balsa.kv.KvLeaseLayout;
-import io.balsa.kv.KvLockKeys;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvTxn;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvLockKeys;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.AccessProbe.JsonCall;
-import io.balsa.kv.KvCallers;
-import io.balsa.kv.KvLeaseLayout;
-import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
+import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.protocol.KvLeaseLayout;
+import io.balsa.kv.protocol.KvLogin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;

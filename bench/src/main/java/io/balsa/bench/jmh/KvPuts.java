@@ -1,10 +1,10 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.kv.KvHistory;
-import io.balsa.kv.KvRequestEncoder;
-import io.balsa.kv.KvRequestLayout;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteBuffer;

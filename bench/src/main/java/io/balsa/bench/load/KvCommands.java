@@ -1,11 +1,11 @@
 package io.balsa.bench.load;
 
-import io.balsa.kv.KvResponseLayout;
 import io.balsa.bench.workload.Operation;
-import io.balsa.kv.KvStatus;
 import io.balsa.bench.workload.Workload;
+import io.balsa.kv.KvStatus;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.List;
-import io.balsa.kv.KvRequestLayout;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,16 +1,16 @@
 package io.balsa.bench.load;
 
-import io.balsa.bench.workload.Operation;
-import java.util.Locale;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.util.SplittableRandom;
-import io.balsa.bench.workload.Workload;
-import java.util.List;
 import io.balsa.bench.profile.BenchSetting;
-import org.agrona.DirectBuffer;
-import io.balsa.kv.KvResponseLayout;
+import io.balsa.bench.workload.Operation;
+import io.balsa.bench.workload.Workload;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.Arrays;
-import io.balsa.kv.KvRequestLayout;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The core workloads A to F of the Yahoo! Cloud Serving Benchmark, for the key-value store.

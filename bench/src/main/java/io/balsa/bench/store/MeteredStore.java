@@ -1,9 +1,9 @@
 package io.balsa.bench.store;
 
 import com.sun.management.ThreadMXBean;
-import io.balsa.kv.KvRequestLayout;
-import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.lang.management.ManagementFactory;

@@ -1,20 +1,21 @@
 package io.balsa.bench.load;
 
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.HashMap;
-import java.util.SplittableRandom;
-import java.util.List;
+import static org.assertj.core.api.Assertions.within;
+
+import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.balsa.kv.KvRequestLayout;
+import io.balsa.kv.protocol.KvRequestLayout;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
-import io.balsa.bench.workload.Operation;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Collections;
 
 class YcsbTest {
     private static final int OPERATIONS = 50_000;

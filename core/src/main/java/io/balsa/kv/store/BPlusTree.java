@@ -1,7 +1,14 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.PageArena.NO_PAGE;
+import static io.balsa.kv.store.page.PageArena.NO_PAGE;
 
+import io.balsa.kv.store.page.FrozenMemory;
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.SlottedPage;
+import io.balsa.kv.store.page.StorePages;
+import io.balsa.kv.store.page.ValueChain;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,5 +1,9 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.FrozenPages;
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.ValueChain;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;

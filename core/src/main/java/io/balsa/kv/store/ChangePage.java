@@ -2,7 +2,7 @@ package io.balsa.kv.store;
 
 /** A summary of one page of the {@link ChangeLog}. With the summary, the store need not read the page itself. Threading: one thread. */
 final class ChangePage {
-    /** Number of the page in the {@link PageArena}. */
+    /** Number of the page in the {@link io.balsa.kv.store.page.PageArena}. */
     int id;
     /** Number of changes. */
     int count;

@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.FrozenMemory;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

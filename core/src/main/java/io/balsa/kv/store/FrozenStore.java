@@ -1,6 +1,7 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.store.page.FrozenMemory;
 import java.util.List;
 
 /**

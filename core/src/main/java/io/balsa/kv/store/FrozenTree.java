@@ -1,5 +1,8 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.FrozenMemory;
+import io.balsa.kv.store.page.FrozenPages;
+
 /**
  * A snapshot of a {@link BPlusTree}, which another thread can read while the tree changes.
  *

@@ -1,8 +1,9 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.PageArena.NO_PAGE;
+import static io.balsa.kv.store.page.PageArena.NO_PAGE;
 
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.store.page.StorePages;
 import io.balsa.statemachine.StateMemory;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,5 +1,8 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageTable;
+import io.balsa.kv.store.page.ValueChain;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

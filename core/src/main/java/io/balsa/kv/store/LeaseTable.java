@@ -1,5 +1,7 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.FrozenMemory;
+import io.balsa.kv.store.page.StorePages;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

@@ -1,5 +1,7 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageLayout;
 import org.agrona.DirectBuffer;
 
 /**

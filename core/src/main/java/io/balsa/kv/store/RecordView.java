@@ -1,5 +1,9 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageTable;
+import io.balsa.kv.store.page.ValueChain;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

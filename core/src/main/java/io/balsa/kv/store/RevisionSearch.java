@@ -1,5 +1,7 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageSummaries;
 import java.util.Arrays;
 import java.util.PriorityQueue;
 import org.agrona.DirectBuffer;

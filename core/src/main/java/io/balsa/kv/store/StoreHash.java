@@ -1,5 +1,7 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.ValueChain;
 import io.balsa.statemachine.StateHash;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;

@@ -1,7 +1,8 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.PageArena.NO_PAGE;
+import static io.balsa.kv.store.page.PageArena.NO_PAGE;
 
+import io.balsa.kv.store.page.ValueChain;
 import io.balsa.snapshot.SnapshotSource;
 import org.agrona.concurrent.UnsafeBuffer;
 

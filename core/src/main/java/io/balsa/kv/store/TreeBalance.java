@@ -1,13 +1,17 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.PageLayout.CAPACITY;
-import static io.balsa.kv.store.PageLayout.CHILD_LENGTH;
-import static io.balsa.kv.store.PageLayout.SLOT_LENGTH;
-import static io.balsa.kv.store.PageLayout.child;
-import static io.balsa.kv.store.PageLayout.count;
-import static io.balsa.kv.store.PageLayout.keyLength;
-import static io.balsa.kv.store.PageLayout.keyOffset;
+import static io.balsa.kv.store.page.PageLayout.CAPACITY;
+import static io.balsa.kv.store.page.PageLayout.CHILD_LENGTH;
+import static io.balsa.kv.store.page.PageLayout.SLOT_LENGTH;
+import static io.balsa.kv.store.page.PageLayout.child;
+import static io.balsa.kv.store.page.PageLayout.count;
+import static io.balsa.kv.store.page.PageLayout.keyLength;
+import static io.balsa.kv.store.page.PageLayout.keyOffset;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.SlottedPage;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

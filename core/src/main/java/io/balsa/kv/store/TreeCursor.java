@@ -1,5 +1,8 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageTable;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,5 +1,8 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageTable;
+import io.balsa.kv.store.page.SlottedPage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

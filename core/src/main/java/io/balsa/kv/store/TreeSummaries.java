@@ -1,5 +1,10 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageSummaries;
+import io.balsa.kv.store.page.PageTable;
+import io.balsa.kv.store.page.Summary;
 import org.agrona.DirectBuffer;
 
 /**

@@ -1,5 +1,8 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageSummaries;
 import org.agrona.DirectBuffer;
 
 /**

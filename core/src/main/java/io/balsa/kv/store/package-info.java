@@ -1,8 +1,8 @@
 /**
  * An ordered off-heap map from byte strings to byte strings, with a history of its contents.
  *
- * <p>The map is a B+tree of slotted pages ({@link io.balsa.kv.store.PageLayout}). Keys and small values are stored in the leaves. Larger
- * values are stored in separate chains of pages ({@link io.balsa.kv.store.ValueChain}). Each slot contains eight bytes of its key: the
+ * <p>The map is a B+tree of slotted pages ({@link io.balsa.kv.store.page.PageLayout}). Keys and small values are stored in the leaves. Larger
+ * values are stored in separate chains of pages ({@link io.balsa.kv.store.page.ValueChain}). Each slot contains eight bytes of its key: the
  * bytes that follow the prefix that all keys of the page share. So a binary search rarely has to read the keys themselves.
  *
  * <p>Pages refer to each other only by number, so a page can be copied or moved unchanged. A page that is less than half full is merged
@@ -20,11 +20,7 @@
  *     TreePath        the path from the root to an entry
  *     TreeBalance     splits and merges of pages
  *     TreeSummaries   the number of entries below each page, and the extremes of their revisions
- *     SlottedPage     search, insert, remove within one page
- *     ValueChain      values too large for a leaf
- *     PageArena       allocates pages, identified by number
- *     FramePool       the memory of all pages, in large chunks
- *     FrozenPages     the pages of a snapshot, which the arena copies before it changes them
+ *     page/           the pages and their memory
  *   FrozenTree        a snapshot of the contents, for another thread
  *   TreeCursor        iterates over the entries in order
  *   StoreHash         hash of the whole contents

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * The ports at which the nodes of a local cluster serve clients of etcd. The file {@code FOLDER/etcd.properties} maps each node id to its
  * port. Without this file, the cluster serves only Balsa clients.
  */
-final class ClusterEtcd {
+public final class ClusterEtcd {
     /** Clients of etcd use this port by default. */
     private static final int FIRST_PORT = 2379;
 
@@ -30,7 +30,7 @@ final class ClusterEtcd {
     private ClusterEtcd() {}
 
     /** Lets the nodes serve clients of etcd from their next start on. */
-    static void create(final Path clusterFolder) {
+    public static void create(final Path clusterFolder) {
         if (!exists(clusterFolder)) {
             try {
                 OwnerOnly.createDirectories(clusterFolder);
@@ -43,7 +43,7 @@ final class ClusterEtcd {
     }
 
     /** Returns the address at which a node serves clients of etcd, or an empty string if the node has no such address. */
-    static String address(final Path clusterFolder, final Member member) {
+    public static String address(final Path clusterFolder, final Member member) {
         try {
             final String port = exists(clusterFolder)
                     ? PropertyFiles.load(clusterFolder.resolve(FILE)).getProperty(Integer.toString(member.nodeId()))
@@ -59,7 +59,7 @@ final class ClusterEtcd {
      *
      * @param serving the members that are not witnesses; each gets a free port
      */
-    static Properties ofNode(
+    public static Properties ofNode(
             final Path clusterFolder, final List<Member> members, final List<Member> serving, final int nodeId)
             throws IOException {
         final Properties settings = new Properties();

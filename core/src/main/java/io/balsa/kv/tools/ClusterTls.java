@@ -15,7 +15,7 @@ import java.util.Properties;
  * <p>A cluster on this machine uses TLS if its folder contains a {@link TestAuthority}. For other clusters, an environment variable names a
  * file with the settings.
  */
-final class ClusterTls {
+public final class ClusterTls {
     /** Environment variable: a properties file with {@link TlsConfig#KEYS}. */
     private static final String VARIABLE = "BALSA_TLS";
 
@@ -51,12 +51,12 @@ final class ClusterTls {
     }
 
     /** Creates the certificate authority of a cluster. Later starts of its nodes use TLS. */
-    static void create(final Path clusterFolder) {
+    public static void create(final Path clusterFolder) {
         new TestAuthority(clusterFolder.resolve(FOLDER));
     }
 
     /** Returns the TLS settings of a node. They are empty if its cluster does not use TLS. Issues the node's certificate if necessary. */
-    static Properties ofNode(final Path clusterFolder, final long clusterId, final int nodeId) {
+    public static Properties ofNode(final Path clusterFolder, final long clusterId, final int nodeId) {
         return exists(clusterFolder)
                 ? new TestAuthority(clusterFolder.resolve(FOLDER))
                         .node(TlsMode.REQUIRED, clusterId, nodeId)
@@ -83,7 +83,7 @@ final class ClusterTls {
     }
 
     /** Prepares this process for requests to a cluster on this machine. Replaces the TLS settings that this process has used so far. */
-    static void useFor(final Path clusterFolder) {
+    public static void useFor(final Path clusterFolder) {
         use(
                 exists(clusterFolder)
                         ? new TestAuthority(clusterFolder.resolve(FOLDER)).client(TlsMode.REQUIRED)
@@ -94,7 +94,7 @@ final class ClusterTls {
      * Prepares this process for requests to the cluster that a node belongs to. The process uses the node's certificate, unless
      * {@code BALSA_TLS} names a file with other TLS settings.
      */
-    static void useForJoined(final TlsConfig ofNode) {
+    public static void useForJoined(final TlsConfig ofNode) {
         final String file = System.getenv(VARIABLE);
         if (file == null || file.isBlank()) {
             use(ofNode);

@@ -27,12 +27,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * <p>Exit codes: 0 for success. 1 for a failure. 2 for invalid arguments. 3 if the command succeeded, but its output could not be written.
  * An error message is one line on standard error, and says what to do. Only a bug in Balsa prints a stack trace.
  */
-final class CommandLines {
+public final class CommandLines {
     /**
      * Exit code if the command succeeded, but its output could not be written. With exit code 1 instead, a script would wrongly conclude
      * that a write to the store did not happen, or that a log is damaged.
      */
-    static final int OUTPUT_LOST = 3;
+    public static final int OUTPUT_LOST = 3;
 
     private static final int USAGE_WIDTH = 100;
     /** Name of the option for node addresses. Only commands that can also work on nodes of other machines have this option. */
@@ -50,7 +50,7 @@ final class CommandLines {
      *
      * @param subcommands subcommands that have their own class
      */
-    static CommandLine of(final Object command, final Object... subcommands) {
+    public static CommandLine of(final Object command, final Object... subcommands) {
         final CommandLine commandLine = new CommandLine(command);
         Stream.of(subcommands).forEach(commandLine::addSubcommand);
         commandLine
@@ -81,7 +81,7 @@ final class CommandLines {
      * @param out standard output of the command
      * @return the exit code; not 0 when the output could not be written, for example on a full disk
      */
-    static int run(final CommandLine commandLine, final PrintStream out, final String... arguments) {
+    public static int run(final CommandLine commandLine, final PrintStream out, final String... arguments) {
         // Numbers must look the same in every locale.
         Locale.setDefault(Locale.ROOT);
         if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
@@ -112,7 +112,7 @@ final class CommandLines {
      * @param value value of the option; null if the option was not given
      * @throws IllegalArgumentException if the value is too low
      */
-    static void checkAtLeast(final String option, final @Nullable Number value, final long least) {
+    public static void checkAtLeast(final String option, final @Nullable Number value, final long least) {
         if (value != null && value.longValue() < least) {
             throw new IllegalArgumentException(
                     "out of range: " + option + "=" + value + "; use " + least + " or more, or omit the option");

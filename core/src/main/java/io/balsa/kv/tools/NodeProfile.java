@@ -34,7 +34,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     private static final Pattern MORE_THAN_A_FLAG = Pattern.compile("\\s(-[XD]|#\\s|\\\\$)|^--[\\w-]+\\s");
 
     /** Settings that differ between nodes or clusters, and so cannot be part of a profile. */
-    static final List<String> OWN_KEYS = Stream.concat(
+    public static final List<String> OWN_KEYS = Stream.concat(
                     Stream.of("cluster.id", "node.id", "members", "first.members", "advertise", "bind", "data.dir"),
                     Stream.concat(TlsConfig.KEYS.stream(), ClusterEtcd.KEYS.stream()))
             .toList();
@@ -94,7 +94,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
         return effective;
     }
 
-    static List<String> readJvmArguments(final Path file) throws IOException {
+    public static List<String> readJvmArguments(final Path file) throws IOException {
         final List<String> flags = SettingsFile.lines(file);
         flags.forEach(flag -> checkFlag(file, flag));
         return flags;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /** Reads and writes the properties files of the tools in this package. Users may edit these files. */
-final class PropertyFiles {
+public final class PropertyFiles {
     private PropertyFiles() {}
 
     /**
@@ -19,7 +19,7 @@ final class PropertyFiles {
      *
      * @throws IOException when the file cannot be read or is malformed
      */
-    static Properties load(final Path file) throws IOException {
+    public static Properties load(final Path file) throws IOException {
         try {
             return SettingsFile.read(file);
         } catch (final IllegalArgumentException e) {
@@ -28,12 +28,12 @@ final class PropertyFiles {
     }
 
     /** Replaces a file atomically: after a crash or power cut, either the old or the new file is complete. */
-    static void store(final Path file, final Properties properties) throws IOException {
+    public static void store(final Path file, final Properties properties) throws IOException {
         store(file, "", properties);
     }
 
     /** @param comments lines for the start of the file, each with its # and its line end */
-    static void store(final Path file, final String comments, final Properties properties) throws IOException {
+    public static void store(final Path file, final String comments, final Properties properties) throws IOException {
         store(new FileDisk(), file.toAbsolutePath(), comments, properties);
     }
 

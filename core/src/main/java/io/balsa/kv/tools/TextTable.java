@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * <p>Threading: one owner.
  */
-final class TextTable {
+public final class TextTable {
     private static final String GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -22,13 +22,13 @@ final class TextTable {
      * @param headings the headings, one per column
      * @param numbers headings of the right-aligned columns
      */
-    TextTable(final List<String> headings, final Set<String> numbers) {
+    public TextTable(final List<String> headings, final Set<String> numbers) {
         rows.add(headings);
         this.numbers = numbers;
     }
 
     /** Adds a row, with one cell per heading. */
-    void add(final List<String> cells) {
+    public void add(final List<String> cells) {
         if (cells.size() != rows.get(0).size()) {
             throw new IllegalArgumentException("wrong number of cells: headings=" + rows.get(0) + ", cells=" + cells);
         }
@@ -36,7 +36,7 @@ final class TextTable {
     }
 
     /** Returns the lines, headings first. */
-    List<String> lines() {
+    public List<String> lines() {
         return lines(Integer.MAX_VALUE, List.of());
     }
 
@@ -46,7 +46,7 @@ final class TextTable {
      * @param width maximum length of a line in characters; the lines are longer if the remaining columns are still too wide
      * @param dispensable headings of the columns that may be omitted; the first one listed is omitted first
      */
-    List<String> lines(final int width, final List<String> dispensable) {
+    public List<String> lines(final int width, final List<String> dispensable) {
         final int[] widths = new int[rows.get(0).size()];
         for (final List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {

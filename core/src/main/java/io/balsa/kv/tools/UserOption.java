@@ -3,13 +3,13 @@ package io.balsa.kv.tools;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.kv.KvClient;
-import io.balsa.kv.KvLogin;
+import io.balsa.kv.protocol.KvLogin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The option {@code --user} of {@code scripts/cluster} and {@code scripts/backup}. */
-final class UserOption {
+public final class UserOption {
     @Option(
             names = "--user",
             paramLabel = "NAME:PASSWORD",
@@ -18,7 +18,7 @@ final class UserOption {
     private @Nullable String user = System.getenv("BALSA_USER");
 
     /** Returns a client with the rights of the user, or the given client if no user is set. */
-    KvClient login(final KvClient client) {
+    public KvClient login(final KvClient client) {
         if (user == null || user.isEmpty()) {
             return client;
         }
@@ -31,7 +31,7 @@ final class UserOption {
     }
 
     /** Logs the user in, and returns the credentials for requests that administer the cluster. They are empty if there is no user. */
-    byte[] credentials(final ClientConfig config) {
+    public byte[] credentials(final ClientConfig config) {
         if (user == null || user.isEmpty()) {
             return new byte[0];
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.page.FramePool;
+import io.balsa.kv.store.page.PageLayout;
 import io.balsa.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

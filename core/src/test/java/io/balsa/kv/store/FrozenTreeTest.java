@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.page.FramePool;
+import io.balsa.kv.store.page.ValueChain;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Background;
 import io.balsa.testing.Seeds;

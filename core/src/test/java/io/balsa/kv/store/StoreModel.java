@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.page.FrozenPages;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;

@@ -2,6 +2,11 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.page.KeyOrder;
+import io.balsa.kv.store.page.PageArena;
+import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.SlottedPage;
+import io.balsa.kv.store.page.ValueChain;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -24,6 +24,7 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
+import io.balsa.kv.tools.data.LogProgram;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;

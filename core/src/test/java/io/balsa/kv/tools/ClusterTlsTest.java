@@ -3,6 +3,7 @@ package io.balsa.kv.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;

@@ -1,0 +1,320 @@
+package io.balsa.kv.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
+import io.balsa.kv.KvStatus;
+import io.balsa.kv.protocol.KvDenials;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvPasswordKeys;
+import io.balsa.kv.protocol.KvRequest;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResultLayout;
+import io.balsa.kv.store.BPlusTree;
+import io.balsa.kv.store.RevisionStore;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.Timers;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a request may be executed, and keeps the users, their rights and their tokens.
+ *
+ * <p>While the rights are not enabled, this decision costs only a few comparisons per request.
+ *
+ * <p>Threading: the state machine's thread.
+ */
+public final class KvAccess {
+    private static final UnsafeBuffer RIGHTS = new UnsafeBuffer("rights".getBytes(UTF_8));
+    /** Key in the store's system map. It exists while the strict policy is on. */
+    private static final UnsafeBuffer STRICT = new UnsafeBuffer("strict".getBytes(UTF_8));
+    /**
+     * Id of the timer that removes expired tokens. Without it, the clock of an idle cluster would stand still, and reads could use a token
+     * forever. If a client chooses this id for a lease, the lease has the timer until it ends.
+     */
+    private static final long TOKEN_TIMER = Long.MIN_VALUE + 0x746f6b656e73L;
+
+    private final RevisionStore store;
+    private final KvRequest request;
+    private final KvReads reads;
+    private final KvTokens tokens;
+    private final KvPermits permits;
+    private final @Nullable Timers timers;
+    private KvCallers callers;
+    private boolean isStrict;
+    /** The user of the current request; empty if the request needs no user. */
+    private String currentUser = "";
+
+    KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads, final @Nullable Timers timers) {
+        this.timers = timers;
+        this.store = store;
+        this.request = request;
+        this.reads = reads;
+        tokens = new KvTokens(store.system());
+        permits = new KvPermits(store, request);
+        callers = new KvCallers(KvRights.NONE, 0, tokens);
+    }
+
+    /** Reads the rights from the store. Called after a snapshot was loaded. */
+    public void reload() {
+        final byte[] bytes = storedRights();
+        tokens.reload();
+        callers = new KvCallers(
+                bytes.length == 0 ? KvRights.NONE : KvRights.decode(ByteBuffer.wrap(bytes)), version(), tokens);
+        isStrict = store.system().seek(STRICT, 0, STRICT.capacity());
+    }
+
+    public KvCallers callers() {
+        return callers;
+    }
+
+    /**
+     * Decides whether the current request may be executed. If the request contains a token, first unwraps the inner request.
+     *
+     * @param certified the user name from the client's certificate; used if there is no token; may be empty
+     * @param version the active command version
+     * @return {@link KvStatus#OK}, or the reason for the rejection
+     */
+    public KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {
+        if (request.operation() == KvRequestLayout.REFUSED) {
+            return KvDenials.statusOf(request.argument());
+        }
+        final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
+        if (!hasToken && !callers.isEnabled()) {
+            return KvStatus.OK;
+        }
+        currentUser = "";
+        if (!hasToken) {
+            return switch (request.operation()) {
+                case KvRequestLayout.LOGIN, KvRequestLayout.SALT, KvRequestLayout.ALARMS -> KvStatus.OK;
+                default -> admit(certified);
+            };
+        }
+        final byte[] token = new byte[request.keyLength()];
+        request.buffer().getBytes(request.keyOffset(), token);
+        final KvStatus shape = request.wrap(request.buffer(), request.valueOffset(), request.valueLength(), version);
+        if (shape != KvStatus.OK) {
+            return shape;
+        }
+        if (request.operation() == KvRequestLayout.AS_USER) {
+            return KvStatus.MALFORMED;
+        }
+        if (!isQuery && version >= KvRequestLayout.STRICT_ACCESS_SINCE) {
+            tokens.extend(token, nowMs);
+            keepTimer();
+        }
+        if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogin.OF_THIS_PROCESS))) {
+            return KvStatus.OK;
+        }
+        final @Nullable String user = tokens.userOf(token, nowMs);
+        if (user == null) {
+            return KvStatus.INVALID_TOKEN;
+        }
+        return permit(user);
+    }
+
+    private KvStatus admit(final String certified) {
+        return callers.isUser(certified) ? permit(certified) : KvStatus.USER_REQUIRED;
+    }
+
+    private KvStatus permit(final String user) {
+        currentUser = user;
+        return permits.allows(callers.rights(), user, isStrict) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+    }
+
+    /** Returns whether the sender of the current request may read all keys. */
+    boolean seesEverything() {
+        return !callers.isEnabled()
+                || currentUser.isEmpty()
+                || callers.rights().allows(currentUser, KvRange.all(), false);
+    }
+
+    /** Returns the owner for a lease that the current command creates, 0 for none. */
+    long owner(final int version) {
+        return callers.isEnabled() && version >= KvRequestLayout.STRICT_ACCESS_SINCE
+                ? KvPermits.ownerId(currentUser)
+                : 0;
+    }
+
+    /** Handles an expired timer. Returns false if it is not the timer of the tokens. */
+    public boolean tryExpire(final long timerId, final long nowMs) {
+        if (timerId != TOKEN_TIMER || store.leases().exists(timerId)) {
+            return false;
+        }
+        tokens.removeExpired(nowMs);
+        keepTimer();
+        return true;
+    }
+
+    private void keepTimer() {
+        if (timers != null
+                && timers.expiryMs(TOKEN_TIMER) == Timers.NOT_SCHEDULED
+                && tokens.nextExpiryMs() != Timers.NOT_SCHEDULED) {
+            timers.schedule(TOKEN_TIMER, tokens.nextExpiryMs());
+        }
+    }
+
+    /** Returns the user that a token belongs to, or null if the token is not valid. */
+    @Nullable
+    String userOf(final byte[] token, final long nowMs) {
+        return tokens.userOf(token, nowMs);
+    }
+
+    /**
+     * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. The client's user
+     * needs the role root.
+     */
+    public void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
+        if (!callers.isEnabled()) {
+            return;
+        }
+        final String user = token.length == 0 && callers.isUser(certified) ? certified : tokens.userOf(token, nowMs);
+        if (user == null) {
+            throw new CommandRejectedException(
+                    "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
+        }
+        if (!callers.rights().isRoot(user)) {
+            throw new CommandRejectedException(
+                    "administration needs a user with the role " + KvRights.ROOT + ": user=" + user);
+        }
+    }
+
+    void login(final CommittedCommand command, final ResponseWriter response) {
+        final String name = callers.provenUser(request.buffer(), request.valueOffset(), request.valueLength());
+        if (name == null) {
+            reads.answer(response, KvStatus.WRONG_PASSWORD);
+            return;
+        }
+        tokens.add(Arrays.copyOf(value(), KvLogin.TOKEN_LENGTH), name, command.timeMs());
+        if (command.version() >= KvRequestLayout.STRICT_ACCESS_SINCE) {
+            keepTimer();
+        }
+        reads.answer(response, KvStatus.OK);
+    }
+
+    /** Turns the strict policy on or off. It is stored apart from the rights, because clients that do not know it replace all rights. */
+    void setStrict(final ResponseWriter response) {
+        isStrict = request.argument() == 1;
+        if (isStrict) {
+            store.system().put(STRICT, 0, STRICT.capacity(), STRICT, 0, 0, 1);
+        } else if (store.system().seek(STRICT, 0, STRICT.capacity())) {
+            store.system().remove();
+        }
+        reads.answer(response, KvStatus.OK);
+    }
+
+    /**
+     * Answers with the password salt of a user. A salt is also returned for an unknown user, so the response does not reveal which users
+     * exist.
+     */
+    void salt(final ResponseWriter response) {
+        final byte[] name = value();
+        final KvPassword password = callers.rights().passwordOf(new String(name, UTF_8));
+        final byte[] salt = password == null
+                ? KvPasswordKeys.hash(ByteBuffer.allocate(KvPasswordKeys.KEY_LENGTH + name.length)
+                        .put(KvPasswordKeys.hash(storedRights()))
+                        .put(name)
+                        .array())
+                : password.salt();
+        final int at = KvResultLayout.HEADER_LENGTH;
+        reads.answer(response, KvStatus.OK);
+        response.buffer().putBytes(at, salt, 0, KvPasswordKeys.SALT_LENGTH);
+        response.buffer()
+                .putInt(
+                        at + KvPasswordKeys.SALT_LENGTH,
+                        password == null ? KvPasswordKeys.DEFAULT_ITERATIONS : password.iterations(),
+                        ByteOrder.BIG_ENDIAN);
+        response.length(at + KvPasswordKeys.SALT_LENGTH + Integer.BYTES);
+    }
+
+    /**
+     * Replaces the rights if the request's argument equals the current version of the rights. Users whose password has changed must
+     * log in again.
+     */
+    void change(final ResponseWriter response) {
+        if (request.argument() != version()) {
+            KvResultWriter.answer(response, KvStatus.MISMATCH, version());
+            return;
+        }
+        final KvRights changed;
+        try {
+            changed = KvRights.decode(ByteBuffer.wrap(value()));
+        } catch (final IllegalArgumentException e) {
+            reads.answer(response, KvStatus.MALFORMED);
+            return;
+        }
+        final KvRights old = callers.rights();
+        tokens.removeUsers(name -> !Objects.equals(passwordOf(old, name), passwordOf(changed, name)));
+        store.system()
+                .put(
+                        RIGHTS,
+                        0,
+                        RIGHTS.capacity(),
+                        request.buffer(),
+                        request.valueOffset(),
+                        request.valueLength(),
+                        version() + 1);
+        callers = new KvCallers(changed, version(), tokens);
+        KvResultWriter.answer(response, KvStatus.OK, version());
+    }
+
+    /** Answers with the rights and their version. The flag of the header says whether the policy is strict. */
+    void describe(final ResponseWriter response) {
+        describe(storedRights(), response);
+    }
+
+    /**
+     * Responds with the rights of the user who sent the current request. While access control is disabled, requests have no user, so the
+     * response contains no users or roles.
+     */
+    void describeOwn(final ResponseWriter response) {
+        describe((callers.isEnabled() ? callers.rights().of(currentUser) : KvRights.NONE).encode(), response);
+    }
+
+    private void describe(final byte[] bytes, final ResponseWriter response) {
+        if (bytes.length > response.capacity() - KvResultLayout.HEADER_LENGTH) {
+            throw new CommandRejectedException("the rights do not fit into a response: length=" + bytes.length
+                    + "; raise max.response.bytes on all nodes");
+        }
+        KvResultLayout.putHeader(response.buffer(), KvStatus.OK, isStrict, 0, version());
+        response.buffer().putBytes(KvResultLayout.HEADER_LENGTH, bytes);
+        response.length(KvResultLayout.HEADER_LENGTH + bytes.length);
+    }
+
+    private static @Nullable DirectBuffer passwordOf(final KvRights rights, final String name) {
+        final KvPassword password = rights.passwordOf(name);
+        return password == null ? null : new UnsafeBuffer(password.verifier());
+    }
+
+    /** Returns the version of the rights, which counts how often they were changed. */
+    private long version() {
+        final BPlusTree system = store.system();
+        system.seek(RIGHTS, 0, RIGHTS.capacity());
+        return system.version();
+    }
+
+    private byte[] storedRights() {
+        final BPlusTree system = store.system();
+        system.seek(RIGHTS, 0, RIGHTS.capacity());
+        final byte[] bytes = new byte[system.valueLength()];
+        if (bytes.length > 0) {
+            system.copyValue(0, new UnsafeBuffer(bytes), 0, bytes.length);
+        }
+        return bytes;
+    }
+
+    private byte[] value() {
+        final byte[] value = new byte[request.valueLength()];
+        request.buffer().getBytes(request.valueOffset(), value);
+        return value;
+    }
+}

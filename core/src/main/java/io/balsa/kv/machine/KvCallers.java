@@ -1,0 +1,137 @@
+package io.balsa.kv.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
+import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.KvStatus;
+import io.balsa.kv.protocol.KvDenials;
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvPasswordKeys;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.statemachine.StateGuard.Denial;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The users that a node knows at one version of the rights, and their logins. This class is internal. It answers the questions of a
+ * gateway without a request, for example before each change that a watch delivers.
+ *
+ * <p>Threading: any thread. The rights are fixed, and the logins are those of the moment.
+ */
+public final class KvCallers {
+    private final KvRights rights;
+    private final long version;
+    private final KvTokens tokens;
+
+    KvCallers(final KvRights rights, final long version, final KvTokens tokens) {
+        this.rights = rights;
+        this.version = version;
+        this.tokens = tokens;
+    }
+
+    /** Returns the callers of a store. They are at least as new as the state that any answered query has seen. */
+    public static KvCallers of(final KvStateMachine store) {
+        return store.callers();
+    }
+
+    /** Returns whether clients must log in. */
+    public boolean isEnabled() {
+        return rights.isEnabled();
+    }
+
+    /** Returns how often the rights were changed. */
+    public long version() {
+        return version;
+    }
+
+    KvRights rights() {
+        return rights;
+    }
+
+    /** Returns whether a token belongs to a user, and was last extended before a time, in milliseconds since 1970. */
+    public boolean isUnusedSince(final byte[] token, final long timeMs) {
+        return knows(token) && tokens.userOf(token, timeMs + KvTokens.LIFETIME_MS) == null;
+    }
+
+    private boolean knows(final byte[] token) {
+        return tokens.userOf(token) != null;
+    }
+
+    /**
+     * Returns whether a client may read a range.
+     *
+     * @param token null if the client has none
+     */
+    public boolean mayRead(final byte @Nullable [] token, final KvRange range) {
+        if (!isEnabled()) {
+            return true;
+        }
+        final String user = token == null ? null : tokens.userOf(token);
+        return user != null && rights.allows(user, range, false);
+    }
+
+    /** Returns whether a client may do everything. {@code token} is null if the client has none. */
+    public boolean isRoot(final byte @Nullable [] token) {
+        final String user = token == null ? null : tokens.userOf(token);
+        return !isEnabled() || (user != null && rights.isRoot(user));
+    }
+
+    /** Returns the response to a command of a client without a certificate if that client is unknown, and otherwise null. */
+    public byte @Nullable [] refusalOf(final byte[] command) {
+        final Denial denial = KvDenials.of(identify("", new UnsafeBuffer(command), 0, command.length));
+        return denial == null
+                ? null
+                : bytes(denial.response(), 0, denial.response().capacity());
+    }
+
+    /**
+     * Returns why the sender of a command is unknown, or {@link KvStatus#OK}. This grants nothing: {@code KvAccess} decides when the command
+     * is applied.
+     *
+     * @param certified the user name from the client's certificate; may be empty
+     * @param command any bytes
+     */
+    KvStatus identify(final String certified, final DirectBuffer command, final int offset, final int length) {
+        if (!isEnabled()) {
+            return KvStatus.OK;
+        }
+        final int body = offset + KvRequestLayout.HEADER_LENGTH;
+        final int bodyLength = length - KvRequestLayout.HEADER_LENGTH;
+        return switch (bodyLength < 0 ? 0 : KvRequestLayout.operation(command, offset)) {
+            case KvRequestLayout.AS_USER ->
+                knows(bytes(command, body, Math.min(bodyLength, KvLogin.TOKEN_LENGTH)))
+                        ? KvStatus.OK
+                        : KvStatus.INVALID_TOKEN;
+            case KvRequestLayout.LOGIN ->
+                provenUser(command, body, bodyLength) != null ? KvStatus.OK : KvStatus.WRONG_PASSWORD;
+            default -> isUser(certified) ? KvStatus.OK : KvStatus.USER_REQUIRED;
+        };
+    }
+
+    boolean isUser(final String name) {
+        return !name.isEmpty() && rights.users().containsKey(name);
+    }
+
+    /** Returns the user whose password the value of a login proves, or null; see {@link KvLogin}. */
+    @Nullable
+    String provenUser(final DirectBuffer login, final int offset, final int length) {
+        final int nameOffset = KvLogin.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
+        if (length <= nameOffset) {
+            return null;
+        }
+        final String name = new String(bytes(login, offset + nameOffset, length - nameOffset), UTF_8);
+        final KvPassword password = rights.passwordOf(name);
+        final byte[] key = bytes(login, offset + KvLogin.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
+        return password != null && KvPasswordKeys.accepts(password, key) ? name : null;
+    }
+
+    static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,136 @@
+package io.balsa.kv.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.store.BPlusTree;
+import io.balsa.kv.store.TreeCursor;
+import io.balsa.statemachine.Timers;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tokens of users who have logged in. They are part of the replicated state, so all nodes accept them. Two indexes on the heap find a
+ * token by its bytes and by its expiry time.
+ *
+ * <p>Threading: the state machine's thread. Any thread may call {@code userOf}.
+ */
+public final class KvTokens {
+    /** Lifetime of a token, counted from the login or the last extension. Afterwards, the user must log in again. */
+    public static final long LIFETIME_MS = 12 * 60 * 60 * 1000;
+    /** Maximum number of tokens. At this limit, a new login ends the token that would expire first. */
+    public static final int MOST = 10_000;
+
+    /** A token is extended only by at least this time, so that few commands pay for an extension. */
+    private static final long LEAST_EXTENSION_MS = 1000;
+
+    private static final byte FIRST_BYTE = 't';
+
+    private final BPlusTree tree;
+    private final UnsafeBuffer key = new UnsafeBuffer(new byte[1 + KvLogin.TOKEN_LENGTH]);
+    private final Map<ByteBuffer, Entry> byToken = new ConcurrentHashMap<>();
+    private final NavigableSet<Entry> byExpiry = new TreeSet<>(
+            Comparator.comparingLong(Entry::expiryMs).thenComparing(Entry::token, Arrays::compareUnsigned));
+
+    KvTokens(final BPlusTree tree) {
+        this.tree = tree;
+        key.putByte(0, FIRST_BYTE);
+    }
+
+    /** A stored token, with its expiry time and its user. */
+    private record Entry(byte[] token, long expiryMs, String user) {}
+
+    /** Builds the indexes. Called after a snapshot was loaded. */
+    void reload() {
+        final TreeCursor cursor = tree.newCursor();
+        for (boolean more = cursor.seek(key, 0, 1); more && cursor.keyStartsWith(key, 0, 1); more = cursor.next()) {
+            final UnsafeBuffer value = new UnsafeBuffer(new byte[cursor.valueLength()]);
+            cursor.copyValue(0, value, 0, value.capacity());
+            index(new Entry(
+                    KvCallers.bytes(cursor.keyBuffer(), cursor.keyOffset() + 1, cursor.keyLength() - 1),
+                    value.getLong(0, ByteOrder.LITTLE_ENDIAN),
+                    value.getStringWithoutLengthUtf8(Long.BYTES, value.capacity() - Long.BYTES)));
+        }
+    }
+
+    /** Adds a token, and removes expired ones. */
+    void add(final byte[] token, final String user, final long nowMs) {
+        removeExpired(nowMs);
+        if (byExpiry.size() >= MOST) {
+            remove(byExpiry.first());
+        }
+        put(new Entry(token, nowMs + LIFETIME_MS, user));
+    }
+
+    /** Gives a token its whole lifetime again, unless it has expired. */
+    void extend(final byte[] token, final long nowMs) {
+        final Entry entry = byToken.get(ByteBuffer.wrap(token));
+        if (entry != null && entry.expiryMs > nowMs && nowMs + LIFETIME_MS - entry.expiryMs >= LEAST_EXTENSION_MS) {
+            put(new Entry(token, nowMs + LIFETIME_MS, entry.user));
+        }
+    }
+
+    /** Returns the name of the user that a token belongs to, or null if the token is not valid. */
+    @Nullable
+    String userOf(final byte[] token, final long nowMs) {
+        final Entry entry = byToken.get(ByteBuffer.wrap(token));
+        return entry != null && entry.expiryMs > nowMs ? entry.user : null;
+    }
+
+    /** Returns the user of a token that is still stored, or null. */
+    @Nullable
+    String userOf(final byte[] token) {
+        return userOf(token, Long.MIN_VALUE);
+    }
+
+    /** Returns the time at which the next token expires, or {@link Timers#NOT_SCHEDULED} if there is no token. */
+    long nextExpiryMs() {
+        return byExpiry.isEmpty() ? Timers.NOT_SCHEDULED : byExpiry.first().expiryMs;
+    }
+
+    void removeExpired(final long nowMs) {
+        while (!byExpiry.isEmpty() && byExpiry.first().expiryMs <= nowMs) {
+            remove(byExpiry.first());
+        }
+    }
+
+    /** Removes the tokens of the given users. */
+    void removeUsers(final Predicate<String> isRemoved) {
+        byExpiry.stream().filter(entry -> isRemoved.test(entry.user)).toList().forEach(this::remove);
+    }
+
+    private void put(final Entry entry) {
+        final byte[] name = entry.user.getBytes(UTF_8);
+        final UnsafeBuffer value = new UnsafeBuffer(new byte[Long.BYTES + name.length]);
+        value.putLong(0, entry.expiryMs, ByteOrder.LITTLE_ENDIAN);
+        value.putBytes(Long.BYTES, name);
+        key.putBytes(1, entry.token);
+        tree.put(key, 0, key.capacity(), value, 0, value.capacity(), 1);
+        index(entry);
+    }
+
+    private void index(final Entry entry) {
+        final Entry replaced = byToken.put(ByteBuffer.wrap(entry.token), entry);
+        if (replaced != null) {
+            byExpiry.remove(replaced);
+        }
+        byExpiry.add(entry);
+    }
+
+    private void remove(final Entry entry) {
+        byToken.remove(ByteBuffer.wrap(entry.token));
+        byExpiry.remove(entry);
+        key.putBytes(1, entry.token);
+        tree.seek(key, 0, key.capacity());
+        tree.remove();
+    }
+}

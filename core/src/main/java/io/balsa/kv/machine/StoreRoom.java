@@ -1,0 +1,172 @@
+package io.balsa.kv.machine;
+
+import io.balsa.codec.CommandFrame;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.store.RevisionStore;
+import io.balsa.kv.store.page.StorePages;
+import io.balsa.statemachine.StateMemory;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides whether the store may grow. Logs a message when the store becomes full, and another when the store has room again.
+ *
+ * <p>The store must leave some memory (the <em>reserved memory</em>) for the rest of the node. An open snapshot also needs memory, because
+ * the store copies pages before it changes them. Threading: one owner.
+ */
+public final class StoreRoom {
+    private static final System.Logger LOG = System.getLogger("io.balsa.kv");
+    /** Maximum bytes of memory that the store needs per byte of a command. The factor is 2 because a page is half empty after a split. */
+    private static final int MOST_GROWTH = 2;
+
+    private static final int RESERVED_SHARE = 16;
+    /**
+     * Memory that is kept free for the timer of each lease. A timer usually needs about 30 bytes. Renewals and expiries can raise that to
+     * this number, and the store cannot reject them.
+     */
+    private static final int TIMER_BYTES = 200;
+    /** Length of the shortest log entry that creates a lease, without its frame. */
+    private static final int GRANT_BYTES = CommandFrame.ENTRY_HEAD_LENGTH + KvRequestLayout.HEADER_LENGTH + Long.BYTES;
+    /** Maximum memory of compacted changes that is released for one command. This limits the time that the release takes. */
+    private static final int MOST_RELEASED_BYTES = 8 << 20;
+
+    private final LongSupplier freeBytes;
+    private final long reservedBytes;
+    /** Heap that the objects of the store's pages may use. */
+    private final long heapBytes;
+
+    private boolean isFull;
+    private boolean hasWarnedOfLeases;
+    /** Memory in bytes that the rejected commands needed when the store became full. */
+    private long missedBytes;
+
+    /** Uses the memory limit of the process. */
+    public StoreRoom() {
+        this(StateMemory::freeBytes, StateMemory.limitBytes() / RESERVED_SHARE);
+    }
+
+    public StoreRoom(final LongSupplier freeBytes, final long reservedBytes) {
+        this(freeBytes, reservedBytes, Runtime.getRuntime().maxMemory() / 4 * 3);
+    }
+
+    public StoreRoom(final LongSupplier freeBytes, final long reservedBytes, final long heapBytes) {
+        this.heapBytes = heapBytes;
+        this.freeBytes = freeBytes;
+        this.reservedBytes = reservedBytes;
+    }
+
+    /** Returns whether there is room for commands with this total length. */
+    public boolean isFor(final RevisionStore store, final long commandBytes) {
+        final long neededBytes = MOST_GROWTH * commandBytes;
+        final long room = makeRoom(store, reservedBytes, neededBytes);
+        final boolean fits = neededBytes <= room;
+        if (!fits && !isFull) {
+            isFull = true;
+            missedBytes = neededBytes;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the store has no memory to grow: it rejects writes. Reads still work."
+                            + " Deletes work unless there is too little memory to record them in the history."
+                            + " Compact the history, delete keys, or give every node more memory"
+                            + (store.memory().growthWithin(heapBytes) < unusedBytes(store)
+                                    ? " (-Xmx"
+                                    : " (-XX:MaxDirectMemorySize")
+                            + ", and enough RAM for it): usedBytes="
+                            + store.usedBytes() + ", limitBytes="
+                            + StateMemory.limitBytes() + ", leases="
+                            + store.leases().size());
+            // Direct buffers that are no longer referenced count as used memory until they are garbage collected. A
+            // node allocates so little that a garbage collection might never start by itself.
+            System.gc();
+        } else if (isFull && room > Math.max(reservedBytes, missedBytes)) {
+            isFull = false;
+            LOG.log(System.Logger.Level.INFO, "the store has memory again: it accepts writes");
+        }
+        return fits;
+    }
+
+    /**
+     * Returns whether there is room for a new lease. All commands that are not applied yet may create leases, too.
+     *
+     * <p>Timers cannot use the free pages of the store. So that a store that was once full still has leases, their timers may always use a
+     * quarter of the reserved memory.
+     */
+    public boolean isForLease(final RevisionStore store, final long commandBytes) {
+        final long newBytes = (commandBytes / GRANT_BYTES + 1) * TIMER_BYTES;
+        // The check doubles this number, which covers the entries in the table of leases, too.
+        if (!isFor(store, newBytes)) {
+            return false;
+        }
+        final boolean fits =
+                timerBytes(store) + newBytes <= Math.max(0, freeBytes.getAsLong() - reservedBytes) + reservedBytes / 4;
+        if (!fits && !hasWarnedOfLeases) {
+            hasWarnedOfLeases = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the store has no memory for more leases: leases="
+                            + store.leases().size()
+                            + "; restart the nodes to release the memory of deleted keys, or raise -XX:MaxDirectMemorySize");
+        }
+        return fits;
+    }
+
+    /**
+     * Returns whether the history has room to record delete commands with this total length. Deletes may use half of the reserved memory,
+     * so the store still accepts deletes when it rejects puts. The other half is kept for the deletes that happen when a lease expires. The
+     * store cannot reject those deletes.
+     *
+     * <p>The history may always grow while it uses at most a quarter of the reserved memory. So after a compaction, deletes are accepted
+     * even if the store is above its memory limit.
+     */
+    public boolean isForHistoryOfDeletes(final RevisionStore store, final long commandBytes) {
+        final long neededBytes = MOST_GROWTH * commandBytes;
+        return neededBytes <= makeRoom(store, reservedBytes / 2, neededBytes)
+                || store.historyBytes() <= reservedBytes / 4;
+    }
+
+    /**
+     * Returns whether discarding the history would free more memory than the given commands use. This requires that the history uses more
+     * than a quarter of the reserved memory, and that the commands need at most an eighth.
+     */
+    public boolean isPaidForBy(final long historyBytes, final long commandBytes) {
+        return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
+    }
+
+    /** Returns whether the store has rejected a command and still has too little memory. */
+    boolean isFull() {
+        return isFull;
+    }
+
+    /**
+     * Releases compacted changes until there is enough room, and returns the room. If the store is full, there may be no later command that
+     * releases them.
+     */
+    private long makeRoom(final RevisionStore store, final long untouchedBytes, final long neededBytes) {
+        store.release(isFull);
+        long room = room(store, untouchedBytes);
+        final long leastUsedBytes = store.usedBytes() - MOST_RELEASED_BYTES;
+        long usedBytes = Long.MAX_VALUE;
+        while (room < neededBytes && store.usedBytes() < usedBytes && store.usedBytes() > leastUsedBytes) {
+            usedBytes = store.usedBytes();
+            store.release(true);
+            room = room(store, untouchedBytes);
+        }
+        return room;
+    }
+
+    private long room(final RevisionStore store, final long untouchedBytes) {
+        final StorePages memory = store.memory();
+        final long growthBytes =
+                Math.min(unusedBytes(store), memory.growthWithin(heapBytes)) + reservedBytes - untouchedBytes;
+        // Only large values can use fragments. Other data takes reserved memory in their place, so only a few count.
+        return growthBytes + memory.freeBytes() + Math.min(memory.fragmentBytes(), reservedBytes / 4);
+    }
+
+    /** Returns the memory outside the heap that is neither allocated nor kept free. */
+    private long unusedBytes(final RevisionStore store) {
+        return freeBytes.getAsLong() - timerBytes(store) - reservedBytes;
+    }
+
+    private static long timerBytes(final RevisionStore store) {
+        return store.leases().size() * TIMER_BYTES;
+    }
+}

@@ -1,0 +1,39 @@
+package io.balsa.kv.protocol;
+
+import io.balsa.kv.KvStatus;
+import io.balsa.statemachine.StateGuard.Denial;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The refusals for commands of unknown clients, see {@link io.balsa.kv.machine.KvCallers#identify}. Threading: stateless. */
+public final class KvDenials {
+    private static final Map<KvStatus, Denial> ALL = Stream.of(
+                    KvStatus.USER_REQUIRED, KvStatus.INVALID_TOKEN, KvStatus.WRONG_PASSWORD)
+            .collect(Collectors.toUnmodifiableMap(Function.identity(), KvDenials::create));
+
+    private KvDenials() {}
+
+    /** Returns the refusal with this status, or null for {@link KvStatus#OK}. */
+    public static @Nullable Denial of(final KvStatus status) {
+        return ALL.get(status);
+    }
+
+    /** Returns the status for the argument of {@link KvRequestLayout#REFUSED}. It is never {@link KvStatus#OK}. */
+    public static KvStatus statusOf(final long code) {
+        return ALL.keySet().stream()
+                .filter(status -> status.code() == code)
+                .findAny()
+                .orElse(KvStatus.MALFORMED);
+    }
+
+    private static Denial create(final KvStatus status) {
+        final UnsafeBuffer response = new UnsafeBuffer(new byte[KvResponseLayout.COMMAND_LENGTH]);
+        KvResponseLayout.putHeader(response, status, 0, 0);
+        return new Denial(
+                response, new UnsafeBuffer(KvLogin.request(KvRequestLayout.REFUSED, status.code(), new byte[0])));
+    }
+}

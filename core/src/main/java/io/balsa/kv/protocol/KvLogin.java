@@ -1,0 +1,108 @@
+package io.balsa.kv.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRights;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Authenticates a client. After a login, each request contains a token, see {@link #asUser}.
+ *
+ * <pre>
+ *   request      value                         response after its header
+ *   SALT         name                          salt, iterations (int32, big endian)
+ *   LOGIN        token, key, name              -
+ *   AS_USER      a request; its key is the token
+ * </pre>
+ *
+ * <p>Threading: stateless.
+ */
+public final class KvLogin {
+    /** Length of a token in bytes. */
+    public static final int TOKEN_LENGTH = 16;
+    /** Token that gives a query all rights. Only the nodes that run in this process accept it. */
+    public static final byte[] OF_THIS_PROCESS = newToken();
+
+    private KvLogin() {}
+
+    /**
+     * Logs a user in, and returns a token for {@link #asUser}. The call takes about a tenth of a second, to make guessing passwords slow.
+     *
+     * @param commands executes a command and returns its response
+     * @param queries executes a linearizable query and returns its response
+     * @throws KvException with {@link io.balsa.kv.KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
+     */
+    public static byte[] token(
+            final UnaryOperator<byte[]> commands,
+            final UnaryOperator<byte[]> queries,
+            final String name,
+            final String password) {
+        final byte[] nameBytes = name.getBytes(UTF_8);
+        final DirectBuffer response = KvResponses.checked(queries.apply(request(KvRequestLayout.SALT, nameBytes)));
+        final byte[] salt = new byte[KvPasswordKeys.SALT_LENGTH];
+        response.getBytes(KvResultLayout.HEADER_LENGTH, salt);
+        final int iterations = response.getInt(KvResultLayout.HEADER_LENGTH + salt.length, ByteOrder.BIG_ENDIAN);
+        final byte[] token = newToken();
+        final byte[] proof = ByteBuffer.allocate(TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH + nameBytes.length)
+                .put(token)
+                .put(KvPasswordKeys.key(password, salt, iterations))
+                .put(nameBytes)
+                .array();
+        KvResponses.checked(commands.apply(request(KvRequestLayout.LOGIN, proof)));
+        return token;
+    }
+
+    /**
+     * Returns the data to store for a user's password. If the user already has this password, the data stays the same, so the user's logins
+     * continue. Tools that set the same password again and again would otherwise end them.
+     */
+    public static KvPassword password(final KvRights rights, final String name, final String password) {
+        final KvPassword old = rights.passwordOf(name);
+        return old != null && KvPasswordKeys.accepts(old, KvPasswordKeys.key(password, old.salt(), old.iterations()))
+                ? old
+                : KvPassword.of(password);
+    }
+
+    /** Wraps a command or query, so that it is executed with the rights of the token's user. */
+    public static byte[] asUser(final byte[] token, final byte[] request) {
+        final byte[] wrapped = new byte[KvRequestLayout.HEADER_LENGTH + token.length + request.length];
+        final UnsafeBuffer buffer = new UnsafeBuffer(wrapped);
+        KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.AS_USER, token.length, request.length, 0);
+        buffer.putBytes(KvRequestLayout.HEADER_LENGTH, token);
+        buffer.putBytes(KvRequestLayout.HEADER_LENGTH + token.length, request);
+        return wrapped;
+    }
+
+    /**
+     * Wraps a query, so that any node in this process executes it with all rights. Never use this for a request of a
+     * client.
+     */
+    public static byte[] asThisProcess(final byte[] query) {
+        return asUser(OF_THIS_PROCESS, query);
+    }
+
+    public static byte[] request(final int operation, final byte[] value) {
+        return request(operation, 0, value);
+    }
+
+    public static byte[] request(final int operation, final long argument, final byte[] value) {
+        final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + value.length];
+        final UnsafeBuffer buffer = new UnsafeBuffer(request);
+        KvRequestLayout.putHeader(buffer, 0, operation, 0, value.length, argument);
+        buffer.putBytes(KvRequestLayout.HEADER_LENGTH, value);
+        return request;
+    }
+
+    /** Returns a random token, which belongs to no user yet. */
+    public static byte[] newToken() {
+        final byte[] token = new byte[TOKEN_LENGTH];
+        new SecureRandom().nextBytes(token);
+        return token;
+    }
+}

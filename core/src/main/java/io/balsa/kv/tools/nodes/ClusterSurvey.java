@@ -1,0 +1,173 @@
+package io.balsa.kv.tools.nodes;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import io.balsa.codec.sbe.client.NodeRole;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of the nodes at some addresses, and of all other members that these nodes report.
+ *
+ * <p>Threading: one owner; {@link #of} blocks.
+ */
+public final class ClusterSurvey {
+    /**
+     * A node that was asked.
+     *
+     * @param nodeId id of the node, 0 if unknown
+     * @param report status of the node; null if the node does not answer
+     * @param process process of the node; null if the node is not in the folder on which the command works
+     */
+    public record Node(
+            int nodeId,
+            String address,
+            @Nullable StatusReport report,
+            @Nullable NodeProcess process) {
+        Node(final int nodeId, final String address, final @Nullable StatusReport report) {
+            this(nodeId, address, report, null);
+        }
+    }
+
+    /**
+     * Time limit for each node's answer when the nodes of a folder are asked. The limit is short, because these nodes are on this machine,
+     * and a node that hangs must not delay the command for long.
+     */
+    private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Duration timeout;
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    /** The report of the node with the newest state. Its list of members is the most recent. */
+    private @Nullable StatusReport newest;
+
+    private Map<Integer, String> otherMembers = Map.of();
+    private String leaderAddress = "";
+    /** The members for which the leader has no address. */
+    private List<Integer> withoutAddress = List.of();
+
+    private ClusterSurvey(final Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /**
+     * Asks the nodes one after the other.
+     *
+     * @param clusterId required cluster id, 0 for any
+     * @param timeout time limit for each node
+     */
+    public static ClusterSurvey of(final List<String> addresses, final long clusterId, final Duration timeout) {
+        final ClusterSurvey survey = new ClusterSurvey(timeout);
+        addresses.stream().map(String::strip).distinct().forEach(address -> survey.ask(0, address, clusterId));
+        final StatusReport newest = survey.newest;
+        if (newest != null) {
+            survey.otherMembers.forEach((nodeId, address) -> survey.add(nodeId, address, newest.clusterId()));
+            if (survey.nodes.size() > addresses.size()) {
+                survey.nodes.sort(Comparator.comparingInt(Node::nodeId));
+            }
+        }
+        return survey;
+    }
+
+    /** Asks the nodes of a folder, and the other members of their cluster. */
+    public static ClusterSurvey of(final ClusterFolder folder) {
+        final ClusterSurvey survey =
+                of(List.of(folder.clientAddresses().split(",", -1)), folder.clusterId(), FOLDER_TIMEOUT);
+        for (final NodeProcess process : folder.nodes()) {
+            final int nodeId = process.member().nodeId();
+            survey.add(nodeId, process.member().clientAddress(), folder.clusterId());
+            survey.nodes.replaceAll(
+                    node -> node.nodeId() == nodeId ? new Node(nodeId, node.address(), node.report(), process) : node);
+        }
+        survey.nodes.sort(Comparator.comparingInt(Node::nodeId));
+        return survey;
+    }
+
+    /** Returns the nodes in the order of the given addresses. If the survey has found further members, returns all nodes sorted by id. */
+    public List<Node> nodes() {
+        return nodes;
+    }
+
+    /** Returns the reports of the nodes that answer. */
+    public List<StatusReport> reports() {
+        return nodes.stream().map(Node::report).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns an error message for each node that does not answer. */
+    List<String> problems() {
+        return problems;
+    }
+
+    /**
+     * Returns the address of a member, as reported by the node with the newest state. Returns null for that node itself, or if the address
+     * is unknown.
+     */
+    public @Nullable String addressOfOther(final int nodeId) {
+        return otherMembers.get(nodeId);
+    }
+
+    /** Returns the address of the given member if that member does not answer. Otherwise returns null. */
+    @Nullable
+    String silentAddressOf(final int nodeId) {
+        return reports().stream().anyMatch(report -> report.nodeId() == nodeId) ? null : addressOfOther(nodeId);
+    }
+
+    /** Returns the highest node id in this survey, or 0 if no id is known. */
+    public int highestId() {
+        return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
+    }
+
+    /** @throws IllegalArgumentException when the nodes that answer do not know this node id */
+    public void checkKnown(final int nodeId) {
+        final List<Integer> known = Stream.concat(nodes.stream().map(Node::nodeId), withoutAddress.stream())
+                .filter(id -> id != 0)
+                .toList();
+        if (newest != null && !known.contains(nodeId)) {
+            throw ClusterFolder.noSuchNode(nodeId, known);
+        }
+    }
+
+    /** Returns a message for each member that was not asked because the leader has no address for it. */
+    public List<String> notesOnMissingAddresses() {
+        return withoutAddress.stream()
+                .map(nodeId -> "Node " + nodeId
+                        + " is a member without an address, for example because its join was interrupted."
+                        + " Start the node, or run: cluster remove "
+                        + nodeId + " --at " + leaderAddress)
+                .toList();
+    }
+
+    private void add(final int nodeId, final String address, final long clusterId) {
+        final Node silent = new Node(0, address, null);
+        if (nodes.contains(silent)) {
+            nodes.set(nodes.indexOf(silent), new Node(nodeId, address, null));
+        } else if (nodes.stream().noneMatch(node -> node.nodeId() == nodeId)) {
+            ask(nodeId, address, clusterId);
+        }
+    }
+
+    private void ask(final int expectedId, final String address, final long clusterId) {
+        try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
+            final StatusReport report = probe.ask(timeout);
+            nodes.add(new Node(report.nodeId(), address, report));
+            if (report.role() == NodeRole.LEADER) {
+                leaderAddress = address;
+                withoutAddress = probe.membersWithoutAddress();
+            }
+            if (expectedId == 0 && (newest == null || report.appliedIndex() > newest.appliedIndex())) {
+                newest = report;
+                otherMembers = probe.otherMembers();
+            }
+        } catch (final ClientException e) {
+            nodes.add(new Node(expectedId, address, null));
+            problems.add(e.getMessage());
+        }
+    }
+}

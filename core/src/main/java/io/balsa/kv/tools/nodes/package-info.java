@@ -1,0 +1,9 @@
+/**
+ * The nodes that the commands work on. A {@code ClusterFolder} holds the processes on this machine: {@code ClusterProcesses} for a
+ * whole cluster, {@code JoinedNode} for one node. {@code ProcessMark} distinguishes a process from a later one with the same id.
+ * {@code ClusterMembers} adds and removes members of any running cluster, and moves its leader.
+ */
+@NullMarked
+package io.balsa.kv.tools.nodes;
+
+import org.jspecify.annotations.NullMarked;
