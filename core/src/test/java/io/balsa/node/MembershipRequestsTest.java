@@ -14,7 +14,6 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.log.LogStore;
-import io.balsa.network.ProtocolVersions;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +41,7 @@ class MembershipRequestsTest {
     private long sequence;
 
     private MembershipRequests requestsOf(final Raft leader, final IntPredicate connected) {
-        final WitnessRule rule = new WitnessRule(config, leader, nodeId -> ProtocolVersions.WITNESSES, nodeId -> false);
+        final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), null));
         return new MembershipRequests(
                 config, leader, doingNothing(LogStore.class), config::members, connected, nodeId -> false, rule);
     }
