@@ -46,13 +46,13 @@ find_browser() {
 # Puts the programs of a package on the path. They are unpacked and not installed: the package would start a service.
 unpack() {
   local place=target/$1
-  if [ ! -d "$place/usr/bin" ]; then
+  if [ ! -d "$place/usr" ]; then
     command -v apt-get >/dev/null || return 1
     rm -rf "$place" && mkdir -p "$place"
     as_root apt-get update -qq
     (cd "$place" && apt-get download -qq "$1" && dpkg-deb -x "$1"_*.deb .) >/dev/null 2>&1 || return 1
   fi
-  PATH=$PATH:$PWD/$place/usr/bin
+  PATH=$PATH:$PWD/$place/usr/bin:$PWD/$place/usr/sbin
 }
 
 install_missing() {
@@ -65,6 +65,11 @@ install_missing() {
   fi
   command -v etcd >/dev/null || unpack etcd-server || echo "no etcd: neither its adapter nor the comparison with it is tested"
   command -v etcdctl >/dev/null || unpack etcd-client || echo "no etcdctl: snapshots for etcd are not tested"
+  if [ "$(id -u)" = 0 ]; then
+    command -v ssh >/dev/null || install openssh-client
+    command -v ip >/dev/null || install iproute2
+    command -v sshd >/dev/null || { install libwrap0 && unpack openssh-server; } || echo "no sshd: runs on other hosts are not tested"
+  fi
   command -v promtool >/dev/null || unpack prometheus || echo "no promtool: the alerts are not tested"
   find_jdk
   find_maven

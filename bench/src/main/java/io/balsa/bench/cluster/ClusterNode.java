@@ -6,6 +6,7 @@ import io.balsa.bench.machine.Machine;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
 import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
 import io.balsa.node.StageFile;
 import io.balsa.node.StageSample;
 import java.io.ByteArrayOutputStream;
@@ -53,7 +54,7 @@ final class ClusterNode {
     /** Adds the node's id and directory to the settings, and copies them and the program to the machine. */
     void configure(final ClusterSpec spec, final Properties settings) throws IOException {
         settings.setProperty("node.id", Integer.toString(member.nodeId()));
-        settings.setProperty("data.dir", file(""));
+        settings.setProperty("data.dir", NodeConfig.settingOf(Path.of(file(""))));
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         settings.store(text, null);
         machine.write(file(".properties"), text.toByteArray());

@@ -29,6 +29,9 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
     /** Three nodes on this machine, without a delay. */
     public static final Topology DEFAULT = new Topology(3, 0, 0, List.of(), List.of());
 
+    /** With longer delays, elections and the last answers of a load would exceed the timeouts of a run. */
+    private static final int MAX_DELAY_MS = 500;
+
     /** An election takes two round trips. The timeout must be well above that, or candidates keep interrupting each other. */
     private static final int ROUND_TRIPS_PER_ELECTION_TIMEOUT = 5;
 
@@ -38,6 +41,9 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
         loadHosts = List.copyOf(loadHosts);
         if (nodes < 1 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("a cluster has 1 to " + MAX_NODES + " nodes: nodes=" + nodes);
+        }
+        if (delayMs + slowFollowerMs > MAX_DELAY_MS) {
+            throw new IllegalArgumentException("two nodes can be at most " + MAX_DELAY_MS + " ms apart: found=" + millis(delayMs + slowFollowerMs));
         }
         if (nodes == 1 && delayMs + slowFollowerMs > 0) {
             throw new IllegalArgumentException("a delay between nodes needs at least two nodes: nodes=1");

@@ -53,7 +53,7 @@ public final class LoadProfiler implements AutoCloseable {
         try {
             cluster.start();
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
-            sender.warmUp(cluster, profile.settings(), outstanding, progress);
+            sender.warmUp(cluster, profile.settings(), outstanding, List.of(), progress);
             progress.finish();
             return new LoadProfiler(cluster, sender, outstanding);
         } catch (final RuntimeException | IOException | InterruptedException e) {

@@ -23,6 +23,8 @@ import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Threading: one thread.
  */
 public final class LoadPhases implements AutoCloseable {
+    private static final int WARMUP_RATE = 1_000;
     /** How long to wait until a node has written the time that commands spent in each stage. A node writes these times every 100 ms. */
     private static final long STAGES_WRITTEN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -81,7 +84,11 @@ public final class LoadPhases implements AutoCloseable {
     }
 
     WarmupRecord warmUp() throws IOException, InterruptedException {
-        return sender.warmUp(cluster, settings, LoadSpec.warmupOutstanding(settings), progress);
+        final List<LoadSpec> others = new ArrayList<>(LoadSpec.closedLoops(settings));
+        // A high rate could overload a cold cluster.
+        LoadSpec.openLoops(settings).stream().min(Comparator.comparingInt(LoadSpec::ratePerSecond))
+                .ifPresent(open -> others.add(LoadSpec.open("warmup", settings, Math.min(WARMUP_RATE, open.ratePerSecond()), 0)));
+        return sender.warmUp(cluster, settings, LoadSpec.warmupOutstanding(settings), others, progress);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
+import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.probe.ProcessUse;
@@ -10,6 +11,7 @@ import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,23 +52,37 @@ public interface LoadSender extends AutoCloseable {
     /**
      * Sends a closed loop until the nodes and this sender are warm, or the limit in the settings is reached.
      *
+     * <p>The JVM discards compiled code when it takes a branch for the first time. So each slice also has a status query, an unmeasured
+     * start, and a moment of one of the other loads that will be measured.
+     *
      * @throws IllegalStateException if commands fail
      */
-    default WarmupRecord warmUp(final BenchCluster cluster, final BenchSettings settings, final int outstanding, final Progress progress)
+    default WarmupRecord warmUp(final BenchCluster cluster, final BenchSettings settings, final int outstanding, final List<LoadSpec> others, final Progress progress)
             throws IOException, InterruptedException {
         final Warmup warmup = Warmup.of(settings, useWith(cluster));
         progress.phase("warm-up, %,d outstanding".formatted(outstanding), warmup.plannedSeconds());
-        while (!warmup.isOver()) {
-            final SentLoad sent = send(new LoadSpec("warmup", outstanding, null, 0, warmup.sliceSeconds()), null);
-            cluster.check();
-            if (sent.failure() != null) {
-                throw new IllegalStateException("the warm-up failed: " + sent.failure());
+        final double tenth = warmup.sliceSeconds() / 10;
+        final LoadSpec main = new LoadSpec("warmup", outstanding, null, tenth, 7 * tenth);
+        try (ClusterWatch watch = cluster.watch()) {
+            for (int slice = 0; !warmup.isOver(); slice++) {
+                final LoadSpec other = others.isEmpty() ? main : others.get(slice % others.size());
+                rateOf(new LoadSpec("warmup", other.outstanding(), other.arrivals(), tenth, tenth), cluster);
+                watch.awaitLeader(Duration.ofSeconds(10));
+                warmup.onSlice(rateOf(main, cluster), useWith(cluster));
+                progress.tick();
             }
-            warmup.onSlice(sent.commandsPerSecond(), useWith(cluster));
-            progress.tick();
         }
         progress.result(warmup.result().describe());
         return warmup.result();
+    }
+
+    private double rateOf(final LoadSpec slice, final BenchCluster cluster) throws IOException, InterruptedException {
+        final SentLoad sent = send(slice, null);
+        cluster.check();
+        if (sent.failure() != null) {
+            throw new IllegalStateException("the warm-up failed: " + sent.failure());
+        }
+        return sent.commandsPerSecond();
     }
 
     /** Disconnects the clients in this JVM. Other JVMs end with their cluster. */

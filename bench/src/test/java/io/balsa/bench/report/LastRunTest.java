@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LastRunTest {
     private static final String METRIC = "load.closed-256.throughput";
@@ -78,6 +80,14 @@ class LastRunTest {
         assertThat(LastRun.before(now).words(METRIC)).isEmpty();
 
         change(earlier, run -> run.put("profile", "quick").putArray("problems").add("cut short"));
+        assertThat(LastRun.before(now).words(METRIC)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster.nodes", "cluster.delay.ms", "cluster.slow.follower.ms", "hosts.nodes"})
+    void shouldPassOverRunsOfAnotherTopology(final String key) throws IOException {
+        change(earlier, run -> ((ObjectNode) run.get("settings")).put(key, "5"));
+
         assertThat(LastRun.before(now).words(METRIC)).isEmpty();
     }
 
