@@ -4,7 +4,6 @@ import io.balsa.bench.machine.Machine;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.PathText;
 import io.balsa.kv.tools.TestAuthority;
-import io.balsa.node.NodeConfig;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.IOException;
@@ -53,7 +52,7 @@ final class ClusterKeys {
         for (final Map.Entry<String, String> setting : settings.entrySet()) {
             if (!setting.getKey().equals("tls.mode")) {
                 machine.write(prefix + setting.getKey(), Files.readAllBytes(PathText.parse(setting.getValue())));
-                setting.setValue(NodeConfig.settingOf(Path.of(prefix + setting.getKey())));
+                setting.setValue(prefix + setting.getKey());
             }
         }
         return settings;

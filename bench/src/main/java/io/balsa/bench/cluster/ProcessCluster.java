@@ -35,9 +35,6 @@ import org.agrona.CloseHelper;
  * each node exits by itself.
  */
 public final class ProcessCluster implements BenchCluster {
-    /** Default number of nodes. */
-    public static final int SIZE = 3;
-
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final ClusterSpec spec;
@@ -101,6 +98,15 @@ public final class ProcessCluster implements BenchCluster {
                 machine.checkReachable();
             }
         }
+        for (final Machine machine : machines(topology.hosts())) {
+            if (isLoopback(machine) && !hosts.values().stream().allMatch(ProcessCluster::isLoopback)) {
+                throw new IOException("other hosts cannot reach a node on loopback: address=" + machine.address() + "; write HOST=ADDRESS");
+            }
+        }
+    }
+
+    private static boolean isLoopback(final Machine machine) {
+        return machine.address().startsWith("127.") || machine.address().equals("[::1]");
     }
 
     private List<Machine> machines(final List<String> names) {

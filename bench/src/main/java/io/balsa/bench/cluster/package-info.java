@@ -1,5 +1,5 @@
 /**
- * The cluster to measure. It has one of three forms ({@link io.balsa.bench.cluster.ClusterForm}): three node processes on this machine,
+ * The cluster to measure. It has one of three forms ({@link io.balsa.bench.cluster.ClusterForm}): node processes on any machines,
  * three nodes in this JVM, or a running cluster at given addresses. When a benchmark run ends, it stops the nodes that it started, and
  * deletes their data.
  *
