@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClusterOperation;
@@ -39,7 +41,7 @@ public final class ForeignFrames {
 
     /** Returns a command from a client that has no results yet. */
     public static byte[] command(final long sessionId, final long sequence, final String command) {
-        final UnsafeBuffer bytes = new UnsafeBuffer(FakeCluster.bytes(command));
+        final UnsafeBuffer bytes = new UnsafeBuffer(command.getBytes(UTF_8));
         return frame(out -> {
             final int length = CommandFrame.HEAD_LENGTH + bytes.capacity();
             final int at = out.claim(length);

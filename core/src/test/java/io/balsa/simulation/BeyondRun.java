@@ -102,7 +102,7 @@ final class BeyondRun {
         } catch (final SimViolation found) {
             violation = found;
         } catch (final RuntimeException | Error thrown) {
-            violation = Simulation.unexpected(thrown);
+            violation = SimViolation.unexpected(thrown);
         }
         return new RunResult(
                 violation,

@@ -74,6 +74,8 @@ import java.util.List;
 
 /** All plans, with the kinds of faults and their rates per second. */
 final class FaultPlans {
+    static final int STORY_NODES = 5;
+
     static final List<FaultPlan> ALL = List.of(
             new FaultPlan("calm", 4),
             new FaultPlan("network", 6)
@@ -359,7 +361,7 @@ final class FaultPlans {
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),
-            new FaultPlan("stories", 0).withStories().withNodes(StoryCluster.SIZE));
+            new FaultPlan("stories", 0).withStories().withNodes(STORY_NODES));
 
     private FaultPlans() {}
 

@@ -222,7 +222,7 @@ final class MachineDamage {
     /** A process was shut down normally. Its disk has no errors, except in parts that were not read. */
     void onStopped() {
         if (isSound()) {
-            RestartChecker.check(machine.nodeId(), unreadDamage.problemsBeside(machine.directory()));
+            OfflineDirectory.checkIntact(machine.nodeId(), unreadDamage.problemsBeside(machine.directory()));
         }
     }
 

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 final class OfflineDirectory {
+    static final String LEFT_INTACT = "sound directories";
+
     private final SimDisk disk;
     private final NodeConfig config;
 
@@ -145,5 +147,13 @@ final class OfflineDirectory {
         final LogConfig sizes =
                 new LogConfig(config.getInt(NodeSetting.SEGMENT_BYTES), config.getInt(NodeSetting.APPEND_BUFFER_BYTES));
         return DataDirectory.open(opened, config.dataDirectory(), config.clusterId(), config.nodeId(), 1, sizes);
+    }
+
+    /** Checks the problems in the directory of a node that was shut down normally. */
+    static void checkIntact(final int nodeId, final List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new SimViolation(
+                    LEFT_INTACT, "node=" + nodeId + " leaves on its disk: " + String.join("; ", problems));
+        }
     }
 }

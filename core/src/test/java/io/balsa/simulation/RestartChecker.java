@@ -1,13 +1,11 @@
 package io.balsa.simulation;
 
-import java.util.List;
-
 /**
  * At the end of a run, the state of all nodes is also on their disks. All nodes are shut down normally. {@code scripts/log verify} then
  * finds no problem in their directories except {@link UnreadDamage}. After a start with other settings, all nodes reach the same state.
  */
 final class RestartChecker {
-    static final String PROPERTY = "sound directories";
+    static final String PROPERTY = OfflineDirectory.LEFT_INTACT;
 
     private static final long STOPPED_NS = 10_000_000L;
 
@@ -25,12 +23,5 @@ final class RestartChecker {
         // A running sync ends before its node does.
         cluster.scheduler().runUntil(cluster.scheduler().nowNs() + STOPPED_NS);
         liveness.agree();
-    }
-
-    /** Checks the problems in the directory of a node that was shut down normally. */
-    static void check(final int nodeId, final List<String> problems) {
-        if (!problems.isEmpty()) {
-            throw new SimViolation(PROPERTY, "node=" + nodeId + " leaves on its disk: " + String.join("; ", problems));
-        }
     }
 }

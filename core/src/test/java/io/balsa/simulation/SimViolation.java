@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** A property was violated. */
 final class SimViolation extends AssertionError {
+    static final String SIMULATOR = "the simulator goes on";
+
     private static final long serialVersionUID = 1L;
 
     private final String property;
@@ -33,5 +35,10 @@ final class SimViolation extends AssertionError {
 
     String text() {
         return text;
+    }
+
+    /** An exception that is not a violation was thrown. Convert it, so that the seed is reported. */
+    static SimViolation unexpected(final Throwable thrown) {
+        return new SimViolation(SIMULATOR, "it ends with " + thrown, thrown);
     }
 }

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread for the whole run.
  */
 final class Simulation {
-    /** Property for unexpected exceptions, so that the seed is reported and the run can be repeated. */
-    static final String SIMULATOR = "the simulator goes on";
 
     /** Fraction of the runs with full disks in which one node has room for a snapshot only. */
     private static final double REJECTED = 0.2;
@@ -107,11 +105,6 @@ final class Simulation {
         cluster.host(service);
     }
 
-    /** An exception that is not a violation was thrown. Convert it, so that the seed is reported. */
-    static SimViolation unexpected(final Throwable thrown) {
-        return new SimViolation(SIMULATOR, "it ends with " + thrown, thrown);
-    }
-
     /** Add the messages to the hash: times and counts alone do not show their content. */
     private void noteStates() {
         for (final SimMachine machine : cluster.machines()) {
@@ -195,7 +188,7 @@ final class Simulation {
         } catch (final SimViolation found) {
             violation = found;
         } catch (final RuntimeException | Error thrown) {
-            violation = unexpected(thrown);
+            violation = SimViolation.unexpected(thrown);
         }
         if (violation != null) {
             cluster.trace().onViolation(cluster.scheduler().nowNs(), violation.property(), violation.text());

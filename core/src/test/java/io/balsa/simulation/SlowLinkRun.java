@@ -105,7 +105,7 @@ final class SlowLinkRun implements ReplyHandler {
         } catch (final SimViolation found) {
             violation = found;
         } catch (final RuntimeException | Error thrown) {
-            violation = Simulation.unexpected(thrown);
+            violation = SimViolation.unexpected(thrown);
         }
         return new RunResult(
                 violation,

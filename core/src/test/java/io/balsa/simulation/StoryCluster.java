@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 final class StoryCluster {
-    static final int SIZE = 5;
+    static final int SIZE = FaultPlans.STORY_NODES;
     static final String PROPERTY = "a story reaches its end";
     /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
     static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;

@@ -91,7 +91,7 @@ final class StoryRun {
             } catch (final SimViolation found) {
                 violation = new SimViolation(found.property(), STORIES.get(i).name() + ": " + found.text(), found);
             } catch (final RuntimeException | Error thrown) {
-                violation = Simulation.unexpected(thrown);
+                violation = SimViolation.unexpected(thrown);
             }
         }
         // The time is not part of the hash, because TLS uses a real thread.

@@ -190,7 +190,7 @@ final class SyncThread {
         } catch (final SimViolation found) {
             violation = found;
         } catch (final RuntimeException | Error thrown) {
-            violation = Simulation.unexpected(thrown);
+            violation = SimViolation.unexpected(thrown);
         }
         holdsLog = false;
         if (violation != null || process.hasEnded()) {
