@@ -1,6 +1,7 @@
 package io.balsa.bench;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
@@ -26,6 +27,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -103,7 +105,8 @@ final class TlsCommand implements Callable<Integer> {
         }
         final Profile profile = profile();
         final Set<Encryption> kinds = EnumSet.allOf(Encryption.class);
-        Conscrypt.problem().ifPresent(problem -> {
+        final boolean isLocal = Topology.of(profile.settings()).hosts().isEmpty();
+        (isLocal ? Conscrypt.problem() : Optional.of("Conscrypt is not set up on other hosts")).ifPresent(problem -> {
             kinds.remove(Encryption.CONSCRYPT);
             System.out.println(problem + "; measuring without it");
         });

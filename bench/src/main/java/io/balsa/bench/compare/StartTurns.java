@@ -69,7 +69,7 @@ final class StartTurns {
         }
         final double cpuNs = turns.stream().mapToDouble(Turn::cpuNs).sum();
         details.put(Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
-        arm.stages(turns, latencies.getMean()).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
+        arm.stages(turns).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
         for (final Percentile percentile : Percentile.values()) {
             details.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));
         }

@@ -16,6 +16,7 @@ import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.stages.StageBreakdown;
 import io.balsa.bench.stages.StagePart;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.node.StageSample;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -103,10 +105,8 @@ public final class StartedArm {
 
     /**
      * Returns the mean time of a command in each stage, in nanoseconds; empty if the leader has timed too few commands.
-     *
-     * @param meanNs mean response time in the turns
      */
-    public Map<String, Double> stages(final List<Turn> turns, final double meanNs) {
+    public Map<String, Double> stages(final List<Turn> turns) {
         final List<StageSample> samples = turns.stream()
                 .map(turn -> turn.nodes().leaderId())
                 .distinct()
@@ -116,7 +116,11 @@ public final class StartedArm {
                 .toList();
         final Map<String, Double> stages = new LinkedHashMap<>();
         if (samples.size() >= StageBreakdown.LEAST_SAMPLES) {
-            stages.put(OUTSIDE, Math.max(0, meanNs - samples.stream().collect(Collectors.averagingLong(StageSample::totalNs))));
+            // A node keeps only its newest samples, so the client's mean must cover the same turns.
+            final long firstNs = samples.stream().mapToLong(StageSample::receivedNs).min().orElseThrow();
+            final Histogram sampled = LatencyHistogram.create();
+            turns.stream().dropWhile(turn -> !turn.covers(firstNs)).map(Turn::latencies).forEach(sampled::add);
+            stages.put(OUTSIDE, Math.max(0, sampled.getMean() - samples.stream().collect(Collectors.averagingLong(StageSample::totalNs))));
             for (final StagePart part : StagePart.values()) {
                 if (!part.isParallel()) {
                     stages.put(part.word(), samples.stream().collect(Collectors.averagingLong(part::ns)));

@@ -39,6 +39,8 @@ final class LoadMeter {
     private static final double NS_PER_US = 1e3;
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Limit of a warm-up, as a multiple of its shortest length. Some systems never shorten their log, so it must not be high. */
+    private static final int WARMUP_EXTENSION = 5;
 
     private final NodeProcesses nodes;
     private final TrialPlan plan;
@@ -61,7 +63,8 @@ final class LoadMeter {
     void run(final List<PeerLoad> loads, final List<PeerClient> clients, final Consumer<LoadFigures> results)
             throws IOException, InterruptedException {
         final List<ReusedPort> ports = ports(clients);
-        final Warmup warmup = new Warmup(plan.firstWarmupSeconds() / (warmedUp == null ? 1 : 2), 0, nodes.useWithClient());
+        final double leastSeconds = plan.firstWarmupSeconds() / (warmedUp == null ? 1 : 2);
+        final Warmup warmup = new Warmup(leastSeconds, WARMUP_EXTENSION * leastSeconds, nodes.useWithClient());
         while (!warmup.isOver()) {
             final double rates = loads.stream().mapToDouble(load -> send(load, ports, warmup.sliceSeconds() / loads.size())).sum();
             warmup.onSlice(rates, nodes.useWithClient());
