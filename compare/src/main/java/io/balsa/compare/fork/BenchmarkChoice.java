@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * </pre>
  */
 public final class BenchmarkChoice {
-    private static final Pattern WANTED = Pattern.compile("(.*?)(?:\\{([^{}]*=[^{}]*)})?(@sample|@shot)?");
+    private static final Pattern WANTED = Pattern.compile("(.*?)(?:\\{([^{}]*=[^{}]*)})?(@sample|@shot)?$");
     private static final int TOLD_NAMES = 5;
 
     private final List<JmhBenchmark> all;
@@ -52,7 +52,18 @@ public final class BenchmarkChoice {
                 plans.add(effort.plan(shortName(benchmark), parameters, mode));
             }
         }
+        if (plans.isEmpty()) {
+            throw new IllegalArgumentException("no such benchmark: " + parts.group(1) + "; " + near(parts.group(1)));
+        }
         return plans;
+    }
+
+    /** Returns the names of the matching benchmarks that another build lacks. The text must be valid for {@link #find} in that build. */
+    public List<String> missingIn(final List<JmhBenchmark> other, final String wanted) {
+        return matching(WANTED.matcher(wanted.strip()).replaceFirst("$1")).stream()
+                .map(this::shortName)
+                .filter(name -> other.stream().noneMatch(benchmark -> benchmark.isCalled(name)))
+                .toList();
     }
 
     /**
@@ -60,21 +71,16 @@ public final class BenchmarkChoice {
      * regular expression, and returns all benchmarks whose full name contains a match.
      */
     private List<JmhBenchmark> matching(final String name) {
-        final List<JmhBenchmark> named = all.stream()
-                .filter(benchmark -> ("." + benchmark.name()).endsWith("." + name))
-                .toList();
+        final List<JmhBenchmark> named =
+                all.stream().filter(benchmark -> benchmark.isCalled(name)).toList();
         if (!named.isEmpty()) {
             return named;
         }
         try {
             final Pattern pattern = Pattern.compile(name);
-            final List<JmhBenchmark> found = all.stream()
+            return all.stream()
                     .filter(benchmark -> pattern.matcher(benchmark.name()).find())
                     .toList();
-            if (found.isEmpty()) {
-                throw new IllegalArgumentException("no such benchmark: " + name + "; " + near(name));
-            }
-            return found;
         } catch (final PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "neither a benchmark nor a regular expression: found=" + name + ", problem=" + e.getDescription(),

@@ -66,7 +66,7 @@ final class ForkCommand {
 
     private List<String> flags(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
         final List<String> flags = new ArrayList<>(benchmarks(arm).stream()
-                .filter(benchmark -> ("." + benchmark.name()).endsWith("." + plan.benchmark()))
+                .filter(benchmark -> benchmark.isCalled(plan.benchmark()))
                 .findFirst()
                 .map(benchmark -> benchmark.jvmArguments(arm.jvmArguments()))
                 .orElse(arm.jvmArguments()));
@@ -113,9 +113,12 @@ final class ForkCommand {
                     .start();
             try {
                 if (process.waitFor() != 0) {
-                    throw new IOException("this build has no JMH benchmarks: build=" + arm.jar() + ", output="
-                            + ForeignText.lines(log).stream().findFirst().orElse("nothing")
-                            + "; specify a jar that runs benchmarks when it is started with java -jar");
+                    throw new IOException(
+                            "this build has no JMH benchmarks: build=" + arm.jar() + ", output="
+                                    + ForeignText.lines(log).stream()
+                                            .findFirst()
+                                            .orElse("nothing")
+                                    + "; specify a jar that runs benchmarks when it is started with java -jar, and a JDK 17 or later");
                 }
             } finally {
                 process.destroyForcibly();

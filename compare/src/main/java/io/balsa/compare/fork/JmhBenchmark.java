@@ -27,6 +27,11 @@ public record JmhBenchmark(
         List<String> appended,
         String suffix) {
 
+    /** Returns whether this benchmark has a name, which may lack the package or its first parts. */
+    public boolean isCalled(final String end) {
+        return ("." + name).endsWith("." + end);
+    }
+
     /** Returns the JVM flags in JMH's order: {@code prepended}, {@code own} (or {@code inherited} if that is null), {@code appended}. */
     List<String> jvmArguments(final List<String> inherited) {
         final List<String> all = new ArrayList<>(prepended);

@@ -28,6 +28,17 @@ class BenchmarkChoiceTest {
     }
 
     @Test
+    void shouldNameTheMatchingBenchmarksThatAnotherBuildLacks() {
+        final JmhBenchmark kept = new JmhBenchmark("a.Log.read", Map.of(), List.of(), null, List.of(), "");
+        final BenchmarkChoice older = new BenchmarkChoice(
+                List.of(kept, new JmhBenchmark("a.Log.trim", Map.of(), List.of(), null, List.of(), "")));
+
+        assertThat(older.missingIn(List.of(kept), "")).containsExactly("Log.trim");
+        assertThat(older.missingIn(List.of(kept), "Log{size=1}@sample")).containsExactly("Log.trim");
+        assertThat(older.missingIn(List.of(kept), "read|added")).isEmpty();
+    }
+
+    @Test
     void shouldSelectOnlyThisBenchmarkWhenNamed() {
         assertThat(find("LogBenchmark.appendAll")).containsExactly("LogBenchmark.appendAll");
         assertThat(find("LogBenchmark.append{size=1,disk=ssd}@sample"))

@@ -1,6 +1,7 @@
 package io.balsa.compare.fork;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.compare.fork.ForkPlan.Mode;
 import io.balsa.compare.fork.ForkSchedule.Contest;
@@ -42,6 +43,21 @@ class ForkRunnerTest {
         new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arm("A"))), 0, 0);
 
         assertThat(Files.readAllLines(directory.resolve("notes.txt"))).contains("A asked");
+    }
+
+    @Test
+    void shouldStartTheChosenJvm() throws Exception {
+        assertThatThrownBy(() -> new JvmChoice(directory, List.of())).hasMessageStartingWith("not a JDK");
+        final Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+        assertThat(Files.writeString(java, "#!/bin/sh\necho chosen; exit 1\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+
+        final Arm arm = new JvmChoice(directory, List.of("-Dx")).applyTo(arm("A"));
+
+        assertThat(arm.addedArguments()).containsExactly("-Dx");
+        assertThatThrownBy(() -> run(arm)).hasMessageContaining("output=chosen");
     }
 
     @Test
