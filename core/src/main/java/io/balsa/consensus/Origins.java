@@ -158,7 +158,7 @@ public final class Origins {
     /** Returns whether a peer that is not in {@code membership} has a committed origin. */
     boolean isAnyCommittedOutside(final Membership membership) {
         for (Peer peer = first; peer != null; peer = peer.next) {
-            if (peer.origin.isCommitted() && !membership.contains(peer.id)) {
+            if (peer.origin.isKnown() && peer.origin.isCommitted() && !membership.contains(peer.id)) {
                 return true;
             }
         }

@@ -37,7 +37,7 @@ public final class LogOrigin {
     private OriginMark mark;
 
     private long unseenIndex;
-    private int changeCount;
+    private Runnable onChange = () -> {};
     private volatile long committedNumber;
 
     /**
@@ -125,9 +125,9 @@ public final class LogOrigin {
         return unseenIndex;
     }
 
-    /** Returns a counter that grows whenever the origin, its commit state or {@code unseenIndex} changes. */
-    public int changeCount() {
-        return changeCount;
+    /** Sets the action that runs after the origin, its commit state or {@code unseenIndex} has changed. */
+    public void onChange(final Runnable action) {
+        onChange = action;
     }
 
     /**
@@ -259,6 +259,6 @@ public final class LogOrigin {
         origin = newOrigin;
         isCommitted = committed;
         committedNumber = committed ? newOrigin.number() : 0;
-        changeCount++;
+        onChange.run();
     }
 }

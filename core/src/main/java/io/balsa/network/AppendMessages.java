@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendMessages {
     private final Raft raft;
-    private final OriginRules origins;
+    private final OriginHandler origins;
     private final LogStore log;
     private final NetworkCounters counters;
     private final AppendEntries entries = new AppendEntries();
@@ -31,7 +31,7 @@ final class AppendMessages {
     /** Detects that a term had two leaders. Null if this node does not check this. */
     private @Nullable TermStamps stamps;
 
-    AppendMessages(final Raft raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {
+    AppendMessages(final Raft raft, final OriginHandler origins, final LogStore log, final NetworkCounters counters) {
         this.raft = raft;
         this.origins = origins;
         this.log = log;
@@ -91,20 +91,14 @@ final class AppendMessages {
             // The log has no room for the new entries. Ignore them, as if the message were lost. The leader sends them
             // again, and there may be space by then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
-            if (takenCount == 0) {
-                if (origins.mayFollow(from, term, prevIndex, prevTerm) && !removeOtherTerm(from, term, prevTerm)) {
-                    raft.onAppendWithoutRoom(from, term, prevIndex, prevTerm, commitIndex, readRound);
-                }
-                return null;
-            }
         }
-        if (!origins.mayFollow(from, term, prevIndex, prevTerm)
-                || !origins.mayTake(from, prevIndex, entriesTerm, takenCount)) {
-            return null;
-        }
-        if (takenCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm)) {
+        if (entryCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm, takenCount)) {
             // Entries were removed from the log, so the check for room above is out of date. Ignore this message; the
             // leader sends the entries again.
+            return null;
+        }
+        if (takenCount == 0 && entryCount > 0) {
+            raft.onAppendWithoutRoom(from, term, prevIndex, prevTerm, commitIndex, readRound);
             return null;
         }
         final long writeFrom =
@@ -119,10 +113,10 @@ final class AppendMessages {
      * Checks whether the first entry of the message shows that a term had two leaders, see {@code TermStamps}. If so, removes the other
      * leader's entries from the log. Returns whether entries were removed.
      */
-    private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
+    private boolean removeOtherTerm(final int from, final long term, final long prevTerm, final int takenCount) {
         final int offset = entries.offsetAfter(0);
         final long fromIndex =
-                stamps == null ? 0 : stamps.removeOtherTerm(from, term, prevTerm, entries.buffer(), offset);
+                stamps == null ? 0 : stamps.removeOtherTerm(from, term, prevTerm, takenCount, entries.buffer(), offset);
         if (fromIndex != 0) {
             origins.beforeEntriesWritten(fromIndex, entries.buffer(), offset, offset);
         }

@@ -1,11 +1,14 @@
 package io.balsa.network;
 
 import io.balsa.codec.sbe.peer.LogOriginEncoder;
+import io.balsa.consensus.Origins;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.Origin;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
 
 /**
  * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. If the cluster was
@@ -17,28 +20,36 @@ import org.agrona.DirectBuffer;
 final class OriginTransport implements Transport {
     private final Transport transport;
     private final LogOrigin own;
-    private final PeerOrigins peers;
+    private final Origins origins;
+    private final Supplier<int[]> peerIds;
+    private final IntHashSet untoldIds;
     private final MessageSender sender;
     private final LogOriginEncoder message = new LogOriginEncoder();
 
-    OriginTransport(final Transport transport, final int groupId, final LogOrigin own, final PeerOrigins peers) {
+    OriginTransport(
+            final Transport transport,
+            final int groupId,
+            final LogOrigin own,
+            final Origins origins,
+            final Supplier<int[]> peerIds,
+            final IntHashSet untoldIds) {
         this.transport = transport;
         this.own = own;
-        this.peers = peers;
+        this.origins = origins;
+        this.peerIds = peerIds;
+        this.untoldIds = untoldIds;
         sender = new MessageSender(transport, groupId, PeerMessage.BLOCK_OFFSET + LogOriginEncoder.BLOCK_LENGTH);
     }
 
     @Override
     public boolean offer(
             final int peerId, final DirectBuffer buffer, final int offset, final int length, final ByteBuffer body) {
-        final PeerOrigin peer = peers.peer(peerId);
-        return (peer == null || (isTold(peer) && !peers.isForeign(peerId)))
-                && transport.offer(peerId, buffer, offset, length, body);
+        return isTold(peerId) && !origins.isForeign(peerId) && transport.offer(peerId, buffer, offset, length, body);
     }
 
     @Override
     public int version(final int peerId) {
-        return peers.isForeign(peerId) ? ProtocolVersions.NONE : transport.version(peerId);
+        return origins.isForeign(peerId) ? ProtocolVersions.NONE : transport.version(peerId);
     }
 
     @Override
@@ -53,21 +64,21 @@ final class OriginTransport implements Transport {
 
     @Override
     public int doWork(final long nowNs) {
-        for (final PeerOrigin peer : peers.peers()) {
-            isTold(peer);
+        for (final int peerId : peerIds.get()) {
+            isTold(peerId);
         }
         return transport.doWork(nowNs);
     }
 
-    private boolean isTold(final PeerOrigin peer) {
-        if (peer.isTold()) {
+    private boolean isTold(final int peerId) {
+        if (!untoldIds.contains(peerId)) {
             return true;
         }
-        final int version = transport.version(peer.peerId());
-        if (version == ProtocolVersions.NONE || (version >= ProtocolVersions.LOG_ORIGINS && !tell(peer.peerId()))) {
+        final int version = transport.version(peerId);
+        if (version == ProtocolVersions.NONE || (version >= ProtocolVersions.LOG_ORIGINS && !tell(peerId))) {
             return false;
         }
-        peer.onTold();
+        untoldIds.remove(peerId);
         return true;
     }
 

@@ -27,9 +27,9 @@ import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
+import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
-import io.balsa.log.Origin;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteOrder;
@@ -52,7 +52,7 @@ public final class PeerDispatcher implements FrameHandler {
     private static final int UNKNOWN_TEMPLATE = -1;
 
     private final Raft raft;
-    private final OriginRules origins;
+    private final OriginHandler origins;
     private final AppendMessages appends;
     private final SnapshotMessages snapshots;
     private final LeaderSigns leaderSigns;
@@ -96,7 +96,7 @@ public final class PeerDispatcher implements FrameHandler {
             final NetworkCounters counters) {
         this(
                 raft,
-                OriginRules.NONE,
+                OriginHandler.NONE,
                 log,
                 snapshots,
                 indexReports,
@@ -109,11 +109,11 @@ public final class PeerDispatcher implements FrameHandler {
     /**
      * Creates the dispatcher of a group whose members exchange log origins, state hashes and addresses.
      *
-     * @param origins filters out messages that refer to the log of another cluster with the same cluster id
+     * @param origins receives the origins of the peers' logs
      */
     public PeerDispatcher(
             final Raft raft,
-            final OriginRules origins,
+            final OriginHandler origins,
             final LogStore log,
             final SnapshotMessageHandler snapshots,
             final IndexReportHandler indexReports,
@@ -126,7 +126,7 @@ public final class PeerDispatcher implements FrameHandler {
         this.indexReports = indexReports;
         this.stateHashes = stateHashes;
         this.announcements = announcements;
-        this.snapshots = new SnapshotMessages(snapshots, origins);
+        this.snapshots = new SnapshotMessages(snapshots, raft.origins());
         leaderSigns = new LeaderSigns(raft);
         appends = new AppendMessages(raft, origins, log, counters);
         this.groupId = groupId;
@@ -174,7 +174,7 @@ public final class PeerDispatcher implements FrameHandler {
 
     @Override
     public void onPartReceived(final int fromPeerId, final int templateId) {
-        if (origins.isForeign(fromPeerId)) {
+        if (raft.origins().isForeign(fromPeerId)) {
             return;
         }
         leaderSigns.onArriving(fromPeerId, templateId);
@@ -198,7 +198,9 @@ public final class PeerDispatcher implements FrameHandler {
                             + ", length=" + length);
             return false;
         }
-        if (!origins.isForeign(fromPeerId)) {
+        if (raft.origins().isForeign(fromPeerId)) {
+            origins.onForeign(fromPeerId);
+        } else {
             leaderSigns.onMessage(fromPeerId, PeerMessage.templateId(buffer, offset));
         }
         return true;
@@ -278,7 +280,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (templateId == LogOriginDecoder.TEMPLATE_ID) {
             return onLogOrigin(from, buffer, block);
         }
-        if (origins.isForeign(from)) {
+        if (raft.origins().isForeign(from)) {
             return null;
         }
         return switch (templateId) {
@@ -331,11 +333,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, commitIndex, readRound)) {
             return "number out of range";
         }
-        // If the logs have different origins (random ids), this node's entry may differ from the leader's entry
-        // although index and term are equal. The node must not commit that entry.
-        if (origins.mayFollow(from, term, commitIndex, term)) {
-            raft.onHeartbeat(from, term, commitIndex, readRound);
-        }
+        raft.onHeartbeat(from, term, commitIndex, readRound);
         return null;
     }
 
@@ -363,18 +361,8 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
-        // If the sender lacks an entry that is committed on this node, treat the sender's log as empty, so that it gets
-        // no vote. Still handle the sender's term as usual.
-        final boolean isBehind = origins.isBehind(from);
-        raft.onVoteRequest(
-                from,
-                term,
-                flags.preVote(),
-                flags.leadershipTransfer(),
-                priority,
-                isBehind ? 0 : lastIndex,
-                isBehind ? 0 : lastTerm);
-        tellCommit(from, commitIndex, commitTerm);
+        raft.onVoteRequest(from, term, flags.preVote(), flags.leadershipTransfer(), priority, lastIndex, lastTerm);
+        raft.onCommitTold(commitIndex, commitTerm);
         return null;
     }
 
@@ -388,14 +376,8 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         raft.onVoteReply(from, term, flags.preVote(), flags.granted());
-        tellCommit(from, commitIndex, commitTerm);
+        raft.onCommitTold(commitIndex, commitTerm);
         return null;
-    }
-
-    private void tellCommit(final int from, final long index, final long term) {
-        if (origins.canAgree(from, index)) {
-            raft.onCommitTold(index, term);
-        }
     }
 
     private @Nullable String onTimeoutNow(final int from, final DirectBuffer buffer, final int block) {
@@ -405,9 +387,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, 0, 0)) {
             return "number out of range";
         }
-        if (!origins.isBehind(from)) {
-            raft.onTimeoutNow(from, term);
-        }
+        raft.onTimeoutNow(from, term);
         return null;
     }
 
@@ -430,9 +410,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, readId, index)) {
             return "number out of range";
         }
-        if (origins.mayFollow(from, term, 0, 0)) {
-            raft.onReadReply(from, term, readId, index);
-        }
+        raft.onReadReply(from, term, readId, index);
         return null;
     }
 
@@ -456,15 +434,12 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(index, term, 0)) {
             return "number out of range";
         }
-        final boolean isKnown = number != Origin.NONE.number();
+        final boolean isKnown = number != 0;
         if (isKnown != (term > 0) || (isKnown && index == 0)) {
             return "a known origin needs an index and a term, and an unknown origin must have no term";
         }
-        origins.onStatement(
-                from,
-                isKnown ? new Origin(number, index, term) : Origin.NONE,
-                message.flags().committed(),
-                isKnown ? 0 : index);
+        final boolean isCommitted = message.flags().committed();
+        origins.onReport(from, new OriginReport(number, isKnown ? index : 0, term, isCommitted, isKnown ? 0 : index));
         return null;
     }
 

@@ -5,6 +5,7 @@ import io.balsa.codec.sbe.peer.SnapshotGoneDecoder;
 import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPartDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPullDecoder;
+import io.balsa.consensus.Origins;
 import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotMessages {
     private final SnapshotMessageHandler handler;
-    private final OriginRules origins;
+    private final Origins origins;
     private final SnapshotOfferDecoder offer = new SnapshotOfferDecoder();
     private final SnapshotPullDecoder pull = new SnapshotPullDecoder();
     private final SnapshotPartDecoder part = new SnapshotPartDecoder();
     private final SnapshotGoneDecoder gone = new SnapshotGoneDecoder();
     private final SnapshotEndedDecoder ended = new SnapshotEndedDecoder();
 
-    SnapshotMessages(final SnapshotMessageHandler handler, final OriginRules origins) {
+    SnapshotMessages(final SnapshotMessageHandler handler, final Origins origins) {
         this.origins = origins;
         this.handler = handler;
     }

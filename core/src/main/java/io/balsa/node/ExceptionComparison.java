@@ -2,10 +2,10 @@ package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ThrownExceptions;
+import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.ExceptionCountHandler;
-import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.ApplyException;
@@ -56,7 +56,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private final int electionTicks;
     private final int mostWaitTicks;
     private final Raft raft;
-    private final PeerOrigins origins;
+    private final Origins origins;
     private final ApplyAgent apply;
     private final ThrownExceptions own;
     private Peer[] peers = {};
@@ -72,14 +72,14 @@ final class ExceptionComparison implements ExceptionCountHandler {
     /** Ticks for which this node has waited without being the leader. */
     private int followerTicks;
 
-    ExceptionComparison(final NodeConfig config, final Raft raft, final PeerOrigins origins, final ApplyAgent apply) {
+    ExceptionComparison(final NodeConfig config, final Raft raft, final ApplyAgent apply) {
         nodeId = config.nodeId();
         isWitness = config.isOn(NodeSetting.WITNESS);
         repeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         mostWaitTicks = AvailabilityCheck.leaderWaitTicks(config);
         this.raft = raft;
-        this.origins = origins;
+        origins = raft.origins();
         this.apply = apply;
         own = apply.exceptions();
         own.requireConfirmation();

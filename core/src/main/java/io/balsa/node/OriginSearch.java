@@ -67,7 +67,7 @@ final class OriginSearch {
                 if (isFoundAt(memberId)) {
                     return;
                 }
-                isKnownToNobody &= peers.knowsNoOrigin(memberId);
+                isKnownToNobody &= raft.origins().knowsNoOrigin(memberId);
             }
         }
         if (isKnownToNobody && log.canTake(EntryFrame.alignedLength(TermStart.LENGTH))) {

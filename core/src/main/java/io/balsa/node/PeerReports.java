@@ -1,9 +1,9 @@
 package io.balsa.node;
 
+import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.IndexReportHandler;
-import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ final class PeerReports implements IndexReportHandler {
 
     private final int nodeId;
     private final Raft raft;
-    private final PeerOrigins origins;
+    private final Origins origins;
     private final PeerIndexes indexes;
     private final Zones zones;
     private final int ownCommandVersion;
@@ -72,13 +72,12 @@ final class PeerReports implements IndexReportHandler {
     PeerReports(
             final NodeConfig config,
             final Raft raft,
-            final PeerOrigins origins,
             final PeerIndexes indexes,
             final Zones zones,
             final int commandVersion) {
         nodeId = config.nodeId();
         this.raft = raft;
-        this.origins = origins;
+        origins = raft.origins();
         this.indexes = indexes;
         this.zones = zones;
         ownCommandVersion = commandVersion;
@@ -102,12 +101,7 @@ final class PeerReports implements IndexReportHandler {
             if (peer == null) {
                 continue;
             }
-            // Store the reported index if this node now has the same log as the peer. Compare with the origin (the
-            // log's random id) that the peer had at the time of its report. The peer's current origin is unknown while
-            // the peer is disconnected, and an unknown origin would match every origin.
-            if (peer.heardOrigin == origins.numberOf(nodeId)) {
-                remember(peer);
-            }
+            remember(peer);
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
             } else if (isDue) {
@@ -166,10 +160,8 @@ final class PeerReports implements IndexReportHandler {
         if (peer != null) {
             peer.commandVersion = commandVersion;
             peer.heardIndex = heldIndex;
-            peer.heardOrigin = origins.numberOf(from);
-            if (origins.isSame(from)) {
-                remember(peer);
-            }
+            peer.heardOrigin = origins.of(origins.isSame(from) ? nodeId : from).number();
+            remember(peer);
         }
         // A node that does not wait for syncs ignores the peer's committed index. Such nodes are allowed to lose
         // committed entries, and must still be able to elect a leader afterwards.
@@ -180,12 +172,14 @@ final class PeerReports implements IndexReportHandler {
     }
 
     /**
-     * Stores the index that the peer has reported. Call this only if the peer has the same log as this node. Otherwise, the index belongs
+     * Stores the index that the peer has reported, but only if the peer has the same log as this node. Otherwise, the index belongs
      * to another log. If the peer later restarted with an empty disk, this node would send that index back to it. The peer would then
      * wait for entries that this log may never have.
      */
-    private static void remember(final Peer peer) {
-        if (peer.heardIndex > peer.held.get()) {
+    private void remember(final Peer peer) {
+        // Compare with the origin at the time of the report. The origin of a disconnected peer is unknown, and an
+        // unknown origin would match every origin.
+        if (peer.heardOrigin == origins.of(nodeId).number() && peer.heardIndex > peer.held.get()) {
             peer.held.set(peer.heardIndex);
         }
     }

@@ -68,12 +68,12 @@ final class ReplicaParts {
         raft = new Raft(raftConfig, recovery.recoveredState());
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
-        peerOrigins = new PeerOrigins(nodeId, raft.status(), origin);
+        peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin);
         stamps = new TermStamps(raft, recovery.log());
 
         zones = new Zones(config, raft);
         peerIndexes = new PeerIndexes(nodeId, recovery.peerIndexes());
-        reports = new PeerReports(config, raft, peerOrigins, peerIndexes, zones, newestCommandVersion);
+        reports = new PeerReports(config, raft, peerIndexes, zones, newestCommandVersion);
         features = new Features(nodeId, raft.status(), reports);
         witnessRule = new WitnessRule(config, raft, features);
         adminRequests = new AdminRequests(
@@ -99,7 +99,7 @@ final class ReplicaParts {
                     new LocalReplica(raft, recovery.log(), origin, recovery.snapshots(), apply),
                     host.replies(),
                     host.snapshots());
-            states = new StateComparison(config, host.clock(), raft, peerOrigins, apply, counters);
+            states = new StateComparison(config, host.clock(), raft, apply, counters);
         } catch (final RuntimeException | Error e) {
             apply.closeTimers();
             throw e;

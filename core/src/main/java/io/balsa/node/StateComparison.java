@@ -4,8 +4,8 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.StateHashes;
 import io.balsa.client.StateDifference;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
-import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.StateHashHandler;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class StateComparison implements StateHashHandler {
     private final int nodeId;
     private final Raft raft;
-    private final PeerOrigins origins;
+    private final Origins origins;
     private final ApplyAgent apply;
     private final StateHashes own;
     private final NodeCounters counters;
@@ -71,15 +71,14 @@ final class StateComparison implements StateHashHandler {
             final NodeConfig config,
             final NanoClock clock,
             final Raft raft,
-            final PeerOrigins origins,
             final ApplyAgent apply,
             final NodeCounters counters) {
         nodeId = config.nodeId();
         this.raft = raft;
-        this.origins = origins;
+        origins = raft.origins();
         this.apply = apply;
         this.counters = counters;
-        exceptions = new ExceptionComparison(config, raft, origins, apply);
+        exceptions = new ExceptionComparison(config, raft, apply);
         own = apply.hashes();
         own.takeEvery(
                 config.get(NodeSetting.STATE_COMPARE_ENTRIES),

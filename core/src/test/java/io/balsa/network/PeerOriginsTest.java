@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
 import io.balsa.consensus.InvariantViolation;
+import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
@@ -45,7 +46,7 @@ class PeerOriginsTest {
     private final Raft raft = new Raft(
             RaftConfig.builder(EMPTY).build(),
             new RecoveredState(Membership.ofVoters(OLD, NEW, EMPTY), 0, 0, new TermTable(), 0, 0, 0));
-    private final PeerOrigins origins = new PeerOrigins(EMPTY, raft.status(), directory.openOrigin(log, () -> 0));
+    private final PeerOrigins origins = new PeerOrigins(EMPTY, raft.origins(), directory.openOrigin(log, () -> 0));
     private final PeerTranscript others = new PeerTranscript();
     private final PeerDispatcher dispatcher = new PeerDispatcher(
             raft,
@@ -148,12 +149,27 @@ class PeerOriginsTest {
         heartbeat(OLD, TERM, 50);
 
         assertThat(raft.commitIndex()).isZero();
-        assertThat(origins.isForeign(OLD)).isTrue();
+        assertThat(raft.origins().isForeign(OLD)).isTrue();
+    }
+
+    @Test
+    void shouldCampaignOnlyForALeaderThatHasItsCommittedOrigin() {
+        connect(OLD, new Origin(0xcccc, 1, 1));
+        connect(NEW, NEW_ORIGIN);
+        appendFirstEntryOfNewLog();
+        heartbeat(NEW, TERM, 1);
+
+        raft.onTimeoutNow(OLD, TERM);
+        assertThat(raft.term()).isEqualTo(TERM);
+
+        raft.onTimeoutNow(NEW, TERM);
+        assertThat(raft.term()).isEqualTo(TERM + 1);
     }
 
     private void connect(final int peerId, final Origin origin) {
         dispatcher.onPeerConnected(peerId);
-        origins.onStatement(peerId, origin, origin.equals(OLD_ORIGIN), 0);
+        origins.onReport(
+                peerId, new OriginReport(origin.number(), origin.index(), origin.term(), origin.equals(OLD_ORIGIN), 0));
     }
 
     private void forgetLeader() {

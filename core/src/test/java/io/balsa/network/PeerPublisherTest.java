@@ -27,7 +27,7 @@ class PeerPublisherTest {
     private final NetworkCounters counters = new NetworkCounters();
     private final PeerDispatcher dispatcher = new PeerDispatcher(
             received,
-            OriginRules.NONE,
+            OriginHandler.NONE,
             new MemoryLogStore(16, 64 * 1024),
             received,
             received,
