@@ -221,13 +221,9 @@ public final class LogOrigin {
         return members.isKnown() && noted.isKnown() && members.number() != noted.number();
     }
 
-    /**
-     * Returns whether this node's entry at {@code index} and a received snapshot have different origins. If so, they belong to different
-     * logs, and the entries of this log must never be applied on top of the snapshot. Comparing terms is not enough, because two
-     * unrelated logs can have the same term at the same index.
-     */
-    public boolean differsFromSnapshotAt(final long index) {
-        return mark.isAwaited() && isOtherThanAwaited(origin) && origin.index() <= index;
+    /** Returns the number of the origin of the snapshot that this node is receiving or has received, 0 if it is not known. */
+    public long awaitedNumber() {
+        return mark.isAwaited() ? mark.origin().number() : 0;
     }
 
     /** Handles a snapshot that has replaced the whole log. */

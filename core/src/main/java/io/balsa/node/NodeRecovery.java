@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.TermTable;
@@ -16,6 +17,7 @@ import io.balsa.log.NewestSnapshot;
 import io.balsa.log.Origin;
 import io.balsa.log.PeerIndexFile;
 import io.balsa.log.SegmentedLog;
+import io.balsa.network.PeerOrigins;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
@@ -249,7 +251,8 @@ final class NodeRecovery implements AutoCloseable {
     private static void discardIfOfOtherLog(
             final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
         final NewestSnapshot newest = newestOf(snapshots);
-        if (origin.differsFromSnapshotAt(newest.index()) && newest.isIn(log)) {
+        final OriginReport own = PeerOrigins.reportOf(origin);
+        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(log)) {
             snapshots.discardAfter(origin.get().index() - 1);
         }
     }

@@ -367,12 +367,8 @@ final class SnapshotKeeper {
         if (loader.isBusy()) {
             return Installation.LATER;
         }
-        if (origin.differsFromSnapshotAt(index) && !tryRemoveEntriesFrom(index)) {
-            return refuse(index, "the snapshot belongs to a different log, and this node knows no leader");
-        }
-        final boolean inLog = index <= raft.lastIndex()
-                && index >= raft.status().baseIndex()
-                && raft.status().termAt(index) == term;
+        final long snapshotOrigin = origin.awaitedNumber();
+        final boolean inLog = raft.holdsSnapshot(index, term, snapshotOrigin);
         if (!inLog && !log.canReset()) {
             // Installing the snapshot needs a new segment for an empty log. There is no space for that segment, so the
             // installation would stop the node. Refuse for now, and delete old entries and older snapshots to free
@@ -394,7 +390,7 @@ final class SnapshotKeeper {
         } catch (final StorageException e) {
             return refuse(index, String.valueOf(e.getMessage()));
         }
-        raft.installSnapshot(index, term, file.head().membership());
+        raft.installSnapshot(index, term, snapshotOrigin, file.head().membership());
         if (!inLog) {
             log.reset(index, term);
             origin.onLogReplaced(index);
@@ -404,21 +400,6 @@ final class SnapshotKeeper {
         SnapshotEvents.installed(nodeId, file);
         planNext();
         return Installation.DONE;
-    }
-
-    /**
-     * Removes the entry at the snapshot's index and all later entries. Otherwise, the log could seem to contain the last entry of the
-     * received snapshot. Entries can be removed only while a leader is known.
-     */
-    private boolean tryRemoveEntriesFrom(final long index) {
-        if (index > raft.lastIndex()) {
-            return true;
-        }
-        if (raft.leaderId() == 0 || !raft.discardEntries(raft.leaderId(), raft.term(), index)) {
-            return false;
-        }
-        log.truncateSuffix(index);
-        return true;
     }
 
     private Installation refuse(final long index, final String reason) {
