@@ -25,7 +25,7 @@ final class AvailabilityCheck {
     private final ImpairedLeader impairedLeader;
     private final StuckCommits stuckCommits;
     private final MissingLeader missingLeader;
-    private final FirstElection firstElection;
+    private final LaterMembers laterMembers;
     private final PreferredLeader preferredLeader;
 
     AvailabilityCheck(
@@ -36,7 +36,7 @@ final class AvailabilityCheck {
             final AdminRequests adminRequests,
             final GracefulStop gracefulStop,
             final StrandedReads strandedReads,
-            final FirstElection firstElection,
+            final LaterMembers laterMembers,
             final IntPredicate isConnected) {
         this.raft = raft;
         this.requests = requests;
@@ -52,7 +52,7 @@ final class AvailabilityCheck {
                 IntStream.of(config.preferredLeaders()).anyMatch(nodeId -> nodeId == config.nodeId()));
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
-        this.firstElection = firstElection;
+        this.laterMembers = laterMembers;
         preferredLeader = new PreferredLeader(config, stallTicks, isConnected);
     }
 
@@ -69,7 +69,7 @@ final class AvailabilityCheck {
     }
 
     void tick() {
-        firstElection.tick(raft);
+        laterMembers.tick();
         gracefulStop.tick(raft, requests);
         impairedLeader.tick(raft, requests.isDiskFull(), apply.isAwaitingRestore());
         preferredLeader.tick(raft);

@@ -91,12 +91,8 @@ final class Replica {
                 parts.adminRequests(),
                 parts.gracefulStop(),
                 new StrandedReads(reads, host.networkCounters(), AvailabilityCheck.leaderWaitTicks(config)),
-                new FirstElection(config, raft, host.addresses()::nodeIds, features::isConnected, this::hasLog),
+                new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected),
                 features::isConnected);
-    }
-
-    private boolean hasLog(final int peerId) {
-        return parts.peerOrigins().committedOriginOf(peerId).isKnown();
     }
 
     /** Returns whether another thread has work for this replica. */

@@ -92,7 +92,7 @@
  *       this record, too.
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
- *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
+ *   <li>{@code LaterMembers} gives the other members time to connect before a node without data starts an election. This matters if
  *       members were added after the cluster was created. Nodes with emptied disks can then be a majority of the initial members, and could
  *       start a new log.
  * </ul>

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
@@ -9,6 +10,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
 import java.nio.file.Path;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 started the cluster, and nodes 2 and 3 joined later. */
@@ -21,15 +23,15 @@ class FirstElectionTest {
             .dataDirectory(Path.of("unused"))
             .build();
     private final int maxElectionTicks = 2 * config.getInt(NodeSetting.ELECTION_TICKS);
-    private final int waitTicks = FirstElection.MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS);
+    private final int waitTicks = LaterMembers.MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS);
     private int[] nodeIds = {1, 2, 3};
     private int connectedId;
+    private IntPredicate hasLog = nodeId -> false;
 
     @Test
     void shouldStartANewClusterWhenTheOthersDoNotRunYet() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election =
-                new FirstElection(config, raft, () -> nodeIds, nodeId -> nodeId == connectedId, nodeId -> false);
+        final LaterMembers election = laterMembers(config, raft, nodeId -> nodeId == connectedId, nodeId -> false);
         connectedId = 2;
         tick(raft, election, waitTicks - 1);
         assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
@@ -42,7 +44,7 @@ class FirstElectionTest {
     @Test
     void shouldNotWaitLongerWhenTheOthersAreConnected() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> false);
+        final LaterMembers election = laterMembers(config, raft, nodeId -> true, nodeId -> false);
 
         tick(raft, election, maxElectionTicks);
 
@@ -53,8 +55,7 @@ class FirstElectionTest {
     @Test
     void shouldStartNoNewClusterWhenAnotherMemberHasALog() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election =
-                new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> nodeId == 3);
+        final LaterMembers election = laterMembers(config, raft, nodeId -> true, nodeId -> nodeId == 3);
 
         tick(raft, election, 100 * waitTicks);
 
@@ -67,8 +68,7 @@ class FirstElectionTest {
     @Test
     void shouldEndTheWaitWhenTheLeaderIsGoneBeforeTheNextTick() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election =
-                new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> nodeId == 3);
+        final LaterMembers election = laterMembers(config, raft, nodeId -> true, nodeId -> nodeId == 3);
         tick(raft, election, 1);
 
         raft.onHeartbeat(3, 1, 0, 0);
@@ -90,8 +90,7 @@ class FirstElectionTest {
                 .set(NodeSetting.ELECTION_TICKS, 2L * waitTicks)
                 .build();
         final Raft raft = raft(slow, RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election =
-                new FirstElection(slow, raft, () -> nodeIds, nodeId -> nodeId == 3, nodeId -> nodeId == 3);
+        final LaterMembers election = laterMembers(slow, raft, nodeId -> nodeId == 3, nodeId -> nodeId == 3);
 
         tick(raft, election, 100 * waitTicks);
 
@@ -103,8 +102,8 @@ class FirstElectionTest {
     void shouldStartNoNewClusterWhenAMemberWithALogIntroducesItself() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
         nodeIds = new int[] {1};
-        final FirstElection election = new FirstElection(
-                config, raft, () -> nodeIds, nodeId -> nodeId == connectedId, nodeId -> nodeId == connectedId);
+        final LaterMembers election =
+                laterMembers(config, raft, nodeId -> nodeId == connectedId, nodeId -> nodeId == connectedId);
         tick(raft, election, config.getInt(NodeSetting.ELECTION_TICKS) - 2);
 
         nodeIds = new int[] {1, 2};
@@ -119,7 +118,7 @@ class FirstElectionTest {
     void shouldStartNoNewClusterWhenAMemberWithALogIntroducesItselfAfterAnEmptyOne() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
         nodeIds = new int[] {1, 2};
-        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, id -> true, id -> id == 3);
+        final LaterMembers election = laterMembers(config, raft, id -> true, id -> id == 3);
         tick(raft, election, 2);
 
         nodeIds = new int[] {1, 2, 3};
@@ -133,7 +132,7 @@ class FirstElectionTest {
         final TermTable terms = new TermTable();
         terms.append(1, 1);
         final Raft raft = raft(RecoveredState.of(Membership.ofVoters(1), 1, 1, terms));
-        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, nodeId -> false, nodeId -> false);
+        final LaterMembers election = laterMembers(config, raft, nodeId -> false, nodeId -> false);
 
         tick(raft, election, maxElectionTicks);
 
@@ -155,10 +154,21 @@ class FirstElectionTest {
                 state);
     }
 
-    private static void tick(final Raft raft, final FirstElection election, final int times) {
+    private LaterMembers laterMembers(
+            final NodeConfig settings, final Raft raft, final IntPredicate isConnected, final IntPredicate withLog) {
+        hasLog = withLog;
+        return new LaterMembers(settings, raft, () -> nodeIds, isConnected);
+    }
+
+    private void tick(final Raft raft, final LaterMembers election, final int times) {
         for (int i = 0; i < times; i++) {
+            for (final int nodeId : nodeIds) {
+                if (hasLog.test(nodeId)) {
+                    raft.origins().onReport(nodeId, new OriginReport(7, 1, 1, true, 0));
+                }
+            }
             raft.tick();
-            election.tick(raft);
+            election.tick();
         }
     }
 }
