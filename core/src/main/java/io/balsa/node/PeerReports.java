@@ -91,9 +91,8 @@ final class PeerReports implements IndexReportHandler {
         newPeers.withholdPayloadsFrom(this::isWitness);
     }
 
-    /** Handles a tick. The log of this node is durable and committed up to the given index. */
-    void tick(final long durablyCommittedIndex) {
-        ownIndex = promises ? durablyCommittedIndex : 0;
+    void tick() {
+        ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
         ticks++;
         final boolean isDue = ticks % ticksBetween == 0;
         for (final PeerIndexes.HeldIndex held : indexes.all()) {

@@ -41,7 +41,6 @@ final class Replica {
     private final OriginSearch originSearch;
     private final OutputRouter output;
     private final AvailabilityCheck availability;
-    private long durablyCommittedIndex;
 
     /** Connects recovered parts with the host's transport and its sync. */
     Replica(final ReplicaParts parts, final HostServices host, final Transport peers, final LogSyncAgent sync) {
@@ -145,13 +144,7 @@ final class Replica {
         availability.tick();
         parts.status()
                 .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
-        // Report a higher log index to the peers only when the current term is durable. Otherwise, after a crash, a
-        // leader of an older term could replace entries that this node has reported. This node would then be told that
-        // it has lost them, and would not vote.
-        if (raft.status().isHardStateDurable()) {
-            durablyCommittedIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
-        }
-        parts.reports().tick(durablyCommittedIndex);
+        parts.reports().tick();
         originSearch.tick();
         versions.tick();
         parts.states().tick();
