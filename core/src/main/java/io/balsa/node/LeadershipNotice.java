@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ServiceCall;
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -23,13 +24,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
-    /**
-     * Number of ticks by which the election timeout of a voter can end too early. One tick is lost if the voter's first tick comes directly
-     * after the leader's message. Up to one more tick is lost if that first tick was late, because the second tick then follows sooner.
-     */
-    private static final int INEXACT_TICKS = 2;
-    /** Maximum difference between the clock speeds of two machines, as a fraction. */
-    private static final double GREATEST_DRIFT = 0.01;
+    /** Ticks by which a lease must outlast the heartbeat interval, because ticks and heartbeats may be late. */
+    private static final int SPARE_TICKS = 2;
 
     private static final long NOT_LEADING = 0;
 
@@ -54,8 +50,7 @@ final class LeadershipNotice {
      * with a majority.
      */
     static long leaseNs(final NodeConfig config) {
-        final long ticks = config.get(NodeSetting.ELECTION_TICKS) - INEXACT_TICKS;
-        return (long) (ticks * tickNs(config) * (1 - GREATEST_DRIFT));
+        return RaftConfig.safeLeaseNs(config.get(NodeSetting.ELECTION_TICKS), tickNs(config));
     }
 
     /** Returns the length of a tick in nanoseconds. */
@@ -69,7 +64,7 @@ final class LeadershipNotice {
      * @throws IllegalStateException if the lease would be too short with the settings of this node
      */
     void add(final LeadershipListener listener) {
-        if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + INEXACT_TICKS) * tickNs) {
+        if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS) * tickNs) {
             throw new IllegalStateException(
                     "with these settings, the lease of a leader is too short for a leadership listener: election.ticks="
                             + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="
@@ -81,17 +76,11 @@ final class LeadershipNotice {
 
     /** Notifies the listeners of changes. Called before any message is sent that could help to elect another node. */
     void update(final long nowNs) {
-        final boolean isLeaseSafe = features.isAllowed(Feature.LEASES);
-        if (!isLeaseSafe) {
-            raft.wantLease(false);
-        }
+        raft.allowLease(features.isAllowed(Feature.LEASES));
         if (listeners.isEmpty()) {
             return;
         }
-        raft.wantLease(isLeaseSafe);
-        final boolean isLeading = raft.isLeader()
-                && apply.appliedTerm() == raft.term()
-                && raft.status().holdsLease(nowNs + tickNs);
+        final boolean isLeading = raft.tryLease(nowNs + tickNs) && apply.appliedTerm() == raft.term();
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
             // After a failed leadership transfer, this leader cannot get a lease for the rest of its term. So step

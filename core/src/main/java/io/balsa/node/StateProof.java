@@ -93,8 +93,7 @@ final class StateProof {
      * each heartbeat renews the lease, so queries need no messages of their own.
      */
     private boolean isLeaseEnough(final long nowNs) {
-        raft.wantLease(true);
-        return raft.status().holdsLease(nowNs) && apply.appliedIndex() >= raft.commitIndex();
+        return raft.tryLease(nowNs) && apply.appliedIndex() >= raft.commitIndex();
     }
 
     private boolean isWithin(final long maxAgeNs, final long nowNs) {
