@@ -8,7 +8,7 @@ abstract class PromiseChecker extends MessagingOutput {
     abstract SimulatedDisk disk();
 
     @Override
-    protected SimulatedLog log() {
+    public SimulatedLog log() {
         return disk().log();
     }
 
