@@ -75,7 +75,7 @@ final class OriginTransport implements Transport {
             return true;
         }
         final int version = transport.version(peerId);
-        if (version == ProtocolVersions.NONE || (version >= ProtocolVersions.LOG_ORIGINS && !tell(peerId))) {
+        if (version == ProtocolVersions.NONE || (Feature.LOG_ORIGINS.isIn(version) && !tell(peerId))) {
             return false;
         }
         untoldIds.remove(peerId);

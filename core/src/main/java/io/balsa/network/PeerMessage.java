@@ -75,12 +75,12 @@ public final class PeerMessage {
     /** Returns the first schema version that contains this message type. */
     static int sinceVersion(final int templateId) {
         return switch (templateId) {
-            case ReadRequestDecoder.TEMPLATE_ID, ReadReplyDecoder.TEMPLATE_ID -> ProtocolVersions.FOLLOWER_READS;
-            case LogOriginDecoder.TEMPLATE_ID -> ProtocolVersions.LOG_ORIGINS;
-            case StateHashDecoder.TEMPLATE_ID -> ProtocolVersions.STATE_HASHES;
-            case AnnouncementDecoder.TEMPLATE_ID -> ProtocolVersions.ANNOUNCEMENTS;
-            case ExceptionCountDecoder.TEMPLATE_ID -> ProtocolVersions.EXCEPTION_COUNTS;
-            case ZoneDecoder.TEMPLATE_ID -> ProtocolVersions.ZONES;
+            case ReadRequestDecoder.TEMPLATE_ID, ReadReplyDecoder.TEMPLATE_ID -> Feature.FOLLOWER_READS.sinceVersion();
+            case LogOriginDecoder.TEMPLATE_ID -> Feature.LOG_ORIGINS.sinceVersion();
+            case StateHashDecoder.TEMPLATE_ID -> Feature.STATE_HASHES.sinceVersion();
+            case AnnouncementDecoder.TEMPLATE_ID -> Feature.ANNOUNCEMENTS.sinceVersion();
+            case ExceptionCountDecoder.TEMPLATE_ID -> Feature.EXCEPTION_COUNTS.sinceVersion();
+            case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };
     }

@@ -291,7 +291,7 @@ public class PeerPublisher {
         final int version = sender.version(peerId);
         zone.wrap(sender.begin(ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
                 .zone(number);
-        return (version != ProtocolVersions.NONE && version < ProtocolVersions.ZONES) || sender.send(peerId);
+        return (version != ProtocolVersions.NONE && !Feature.ZONES.isIn(version)) || sender.send(peerId);
     }
 
     /** Sends a hash of this node's state; see {@link StateHashHandler#onStateHash}. */

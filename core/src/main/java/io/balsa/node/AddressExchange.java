@@ -6,6 +6,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Announcement;
 import io.balsa.network.AnnouncementHandler;
 import io.balsa.network.AnnouncementPublisher;
+import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ final class AddressExchange implements Addresses, AnnouncementHandler {
         final int version = nodeId == config.nodeId()
                 ? PartSettings.versions(config).newest()
                 : Objects.requireNonNull(ports).transport().version(nodeId);
-        return version != ProtocolVersions.NONE && version < ProtocolVersions.ANNOUNCEMENTS;
+        return version != ProtocolVersions.NONE && !Feature.ANNOUNCEMENTS.isIn(version);
     }
 
     void tick() {
@@ -132,7 +133,7 @@ final class AddressExchange implements Addresses, AnnouncementHandler {
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
-            if (version >= ProtocolVersions.ANNOUNCEMENTS && peer.toldChange != book.changeCount()) {
+            if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
                 tell(open.publisher(), peer);
             }
             peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;

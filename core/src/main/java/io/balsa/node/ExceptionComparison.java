@@ -6,6 +6,7 @@ import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.ExceptionCountHandler;
+import io.balsa.network.Feature;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.ApplyException;
@@ -234,7 +235,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private boolean isAwaited(final Peer peer) {
         return peer.answer == NO_ANSWER
                 && raft.membership().contains(peer.nodeId)
-                && publisher().versionWith(peer.nodeId) >= ProtocolVersions.EXCEPTION_COUNTS;
+                && Feature.EXCEPTION_COUNTS.isIn(publisher().versionWith(peer.nodeId));
     }
 
     /** Forgets what the peer has said, because it may have restarted and applied the entries again. */

@@ -47,7 +47,7 @@ final class PartSettings {
         if (config.isOn(NodeSetting.WITNESS)) {
             return IndexReportHandler.WITNESS;
         }
-        return versions(config).contain(ProtocolVersions.COMMAND_VERSIONS)
+        return uses(config, Feature.COMMAND_VERSIONS)
                 ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
                 : 0;
     }

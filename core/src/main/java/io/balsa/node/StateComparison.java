@@ -6,8 +6,8 @@ import io.balsa.client.StateDifference;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
+import io.balsa.network.Feature;
 import io.balsa.network.PeerPublisher;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.network.StateHashHandler;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The logs of both nodes have the same origin (the random id of a log).
  *   <li>Both state machines report the same command version. Builds with different versions may compute different hashes.
- *   <li>Both nodes use at least the protocol version {@link ProtocolVersions#COMPARABLE_HASHES}.
+ *   <li>Both nodes use at least the protocol version {@link Feature#COMPARABLE_HASHES}.
  *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
  * </ul>
  *
@@ -121,7 +121,7 @@ final class StateComparison implements StateHashHandler {
     }
 
     private boolean isComparable(final Replica other) {
-        return publisher != null && publisher.versionWith(other.nodeId) >= ProtocolVersions.COMPARABLE_HASHES;
+        return publisher != null && Feature.COMPARABLE_HASHES.isIn(publisher.versionWith(other.nodeId));
     }
 
     private void compare(final Replica other) {

@@ -3,7 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.Raft;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import org.agrona.concurrent.NanoClock;
 
@@ -59,7 +59,7 @@ final class StateProof {
     boolean canAsk() {
         return !isOverdue
                 && (raft.isLeader()
-                        || (transport.version(raft.leaderId()) >= ProtocolVersions.FOLLOWER_READS
+                        || (Feature.FOLLOWER_READS.isIn(transport.version(raft.leaderId()))
                                 && raft.status().mayAnswer()));
     }
 

@@ -8,7 +8,6 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Transition;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.network.Feature;
-import io.balsa.network.ProtocolVersions;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class WitnessRule {
         }
         refuseIf(config.archiveDirectory() != null, "archive.dir", "it has no data");
         refuseIf(
-                !PartSettings.versions(config).contain(ProtocolVersions.WITNESSES),
+                !PartSettings.uses(config, Feature.WITNESSES),
                 "peer.version",
                 "that version does not support witnesses");
     }

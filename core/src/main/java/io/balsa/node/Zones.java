@@ -2,7 +2,7 @@ package io.balsa.node;
 
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
@@ -30,7 +30,7 @@ final class Zones {
      * without zones.
      */
     private static int of(final NodeConfig config) {
-        return PartSettings.versions(config).contain(ProtocolVersions.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
+        return PartSettings.uses(config, Feature.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
     }
 
     int own() {

@@ -117,7 +117,7 @@ class PeerPublisherTest {
     /** Such a node would close the connection. */
     @Test
     void shouldSendNoStateHashToAnOldNode() {
-        transport.setVersion(ProtocolVersions.STATE_HASHES - 1);
+        transport.setVersion(Feature.STATE_HASHES.sinceVersion() - 1);
 
         assertThat(publisher.sendStateHash(TO, 7, BIG, -1)).isFalse();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.testing.CapturedLog;
@@ -32,7 +33,7 @@ class MixedComparisonTest {
     @Test
     void shouldRaiseNoAlarmDuringAnUpgrade() {
         final Member[] members = LocalCluster.membersOnFreePorts(3);
-        try (RaftNode old = launch(1, members, ProtocolVersions.WITNESSES);
+        try (RaftNode old = launch(1, members, Feature.WITNESSES.sinceVersion());
                 RaftNode second = launch(2, members, ProtocolVersions.NONE);
                 TypedClient<Long, Long, Long> client = new TypedClient<>(BalsaClient.of(old), NUMBERS)) {
             assertThatThrownBy(() -> client.command(0L)).hasMessageContaining("threw an exception");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
@@ -161,7 +162,7 @@ class NodeBeginningTest {
 
     @Test
     void shouldHaveOneOriginWhenAClusterOfAnOlderReleaseIsUpgraded() {
-        version = ProtocolVersions.FOLLOWER_READS;
+        version = Feature.FOLLOWER_READS.sinceVersion();
         try (LocalCluster cluster = cluster()) {
             writeAll(cluster, FEW);
             assertThat(originOf(cluster, 1)).isZero();
@@ -306,7 +307,7 @@ class NodeBeginningTest {
     /** The log gets its origin with the upgrade. After the loss of all data, another client gets the same session id. */
     @Test
     void shouldEndASessionFromBeforeAnUpgradeWhenAllNodesAreEmptied() {
-        version = ProtocolVersions.FOLLOWER_READS;
+        version = Feature.FOLLOWER_READS.sinceVersion();
         try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.INVOKER, config -> settings(config)
                         .set(NodeSetting.PEER_VERSION, version));
                 NumberClient old = new NumberClient(cluster.clientAddresses(), MORE)) {

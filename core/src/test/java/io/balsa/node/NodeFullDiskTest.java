@@ -14,6 +14,7 @@ import io.balsa.disk.DiskFile;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.log.LogStore;
+import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Thorough;
@@ -413,7 +414,7 @@ class NodeFullDiskTest {
     @Test
     void shouldAnswerQueriesAfterAnUpgradeWithFullDisks() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
-        final AtomicInteger version = new AtomicInteger(ProtocolVersions.FOLLOWER_READS);
+        final AtomicInteger version = new AtomicInteger(Feature.FOLLOWER_READS.sinceVersion());
         try (LocalCluster cluster = new LocalCluster(
                 directory,
                 3,

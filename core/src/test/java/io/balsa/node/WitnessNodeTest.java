@@ -8,7 +8,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChange.Transition;
 import io.balsa.disk.StorageException;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.nio.ByteBuffer;
@@ -250,7 +250,8 @@ class WitnessNodeTest {
 
         assertRejected(config -> config.firstMembers(1, 2, 3), "a witness cannot be one of the first members");
         assertRejected(config -> config.archiveDirectory(Path.of("/archive")), "key=archive.dir");
-        assertRejected(config -> config.set(NodeSetting.PEER_VERSION, ProtocolVersions.ZONES), "key=peer.version");
+        assertRejected(
+                config -> config.set(NodeSetting.PEER_VERSION, Feature.ZONES.sinceVersion()), "key=peer.version");
     }
 
     private void assertRejected(final Consumer<NodeConfig.Builder> setting, final String message) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class WitnessUpgradeTest {
     }
 
     private void makeOld(final int nodeId) {
-        cluster.settings().holdAt(nodeId, ProtocolVersions.WITNESSES - 1);
+        cluster.settings().holdAt(nodeId, Feature.WITNESSES.sinceVersion() - 1);
         cluster.machine(nodeId).restart(1);
         pass(3);
     }

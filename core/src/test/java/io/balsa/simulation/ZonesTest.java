@@ -7,7 +7,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChange.Transition;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import io.balsa.node.SteppedNode;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +102,7 @@ class ZonesTest {
     }
 
     private void makeOld(final int nodeId) {
-        cluster.settings().holdAt(nodeId, ProtocolVersions.ZONES - 1);
+        cluster.settings().holdAt(nodeId, Feature.ZONES.sinceVersion() - 1);
         cluster.machine(nodeId).restart(1);
         pass(3);
     }

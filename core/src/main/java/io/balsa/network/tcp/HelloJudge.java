@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.peer.HelloDecoder;
 import io.balsa.codec.sbe.peer.IntroductionDecoder;
 import io.balsa.monitoring.LoggedReasons;
 import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
@@ -111,7 +112,7 @@ final class HelloJudge {
         if (misdirected != null) {
             return misdirected;
         }
-        if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
+        if (!handshake.versions().contain(Feature.ANNOUNCEMENTS.sinceVersion())) {
             return "nodeId=" + from.targetId() + " rejects the address announced by nodeId=" + from.nodeId()
                     + ", because the rejecting node's protocol is too old: versions=" + handshake.versions()
                     + "; start that node without peer.version, or add the address to its members list";

@@ -1,6 +1,7 @@
 package io.balsa.network.tcp;
 
 import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
@@ -169,7 +170,7 @@ public final class TcpTransport implements Transport {
 
     @Override
     public void introduce(final Announcement own) {
-        if (handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
+        if (handshake.versions().contain(Feature.ANNOUNCEMENTS.sinceVersion())) {
             handshake.announce(own);
         }
     }

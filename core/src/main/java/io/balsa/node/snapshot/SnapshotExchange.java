@@ -2,7 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.SnapshotVerdict;
-import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Feature;
 import io.balsa.network.SnapshotMessageHandler;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotKeeper.Installation;
@@ -131,7 +131,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         final int commandVersion = newest == null ? 0 : newest.head().commandVersion();
         final boolean isTooOld = commandVersion > 0
                 && publisher().isConnected(peerId)
-                && publisher().version(peerId) < ProtocolVersions.COMMAND_VERSIONS;
+                && !Feature.COMMAND_VERSIONS.isIn(publisher().version(peerId));
         if (isTooOld && tooOldIds.add(peerId)) {
             SnapshotEvents.withheld(raft.status().config().nodeId(), peerId, commandVersion);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
@@ -106,8 +107,8 @@ class IntroductionTest {
 
     @Test
     void shouldRejectAddressesWhenItUsesAnOlderProtocol() {
-        try (TcpNode member =
-                        new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
+        try (TcpNode member = new TcpNode(
+                        2, ProtocolVersions.upTo(Feature.ANNOUNCEMENTS.sinceVersion() - 1), SETTINGS, known);
                 TcpNode newcomer = introduced(new TcpNode(1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
             TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, newcomer);
 
@@ -134,8 +135,8 @@ class IntroductionTest {
 
     @Test
     void shouldLogEachReasonOnceWhenBothOfItsMessagesAreRejected() {
-        try (TcpNode member =
-                        new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
+        try (TcpNode member = new TcpNode(
+                        2, ProtocolVersions.upTo(Feature.ANNOUNCEMENTS.sinceVersion() - 1), SETTINGS, known);
                 TcpNode newcomer = introduced(new TcpNode(3, SETTINGS, new RecordingHandler(), member.address()), 3)) {
             TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 4, member, newcomer);
 

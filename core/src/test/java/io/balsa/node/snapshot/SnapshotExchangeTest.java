@@ -9,6 +9,7 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.network.Feature;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
@@ -104,13 +105,13 @@ class SnapshotExchangeTest {
     @Test
     void shouldKnowAMemberThatCannotReadTheVersionOfASnapshot() throws IOException {
         connect(Installation.DONE);
-        queue.version = ProtocolVersions.COMMAND_VERSIONS - 1;
+        queue.version = Feature.COMMAND_VERSIONS.sinceVersion() - 1;
         publish(10, 0);
         assertThat(exchange.isTooOld(PEER)).isFalse();
         publish(20, 1);
         assertThat(exchange.isTooOld(PEER)).isTrue();
 
-        queue.version = ProtocolVersions.COMMAND_VERSIONS;
+        queue.version = Feature.COMMAND_VERSIONS.sinceVersion();
 
         assertThat(exchange.isTooOld(PEER)).isFalse();
     }
