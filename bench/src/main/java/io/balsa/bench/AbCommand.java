@@ -11,6 +11,7 @@ import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.fork.Arm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,10 @@ final class AbCommand implements Callable<Integer> {
     @Mixin
     private LoadOptions load;
 
-    @Option(names = "--profile-b", paramLabel = "NAME", description = "With --load: the profile for the nodes of B. The load is always that of --profile.")
+    @Option(
+            names = "--profile-b",
+            paramLabel = "NAME",
+            description = "With --load: the profile for the nodes of B. The load is always that of --profile.")
     private @Nullable String profileB;
 
     @Option(names = "--jdk-a", paramLabel = "DIR", description = "With --load: the JDK for nodes and client of A.")
@@ -105,14 +109,22 @@ final class AbCommand implements Callable<Integer> {
         final Arm armA = labelled(builder.build("A", revisionA), profile, jdkA);
         final Arm armB = labelled(builder.build("B", revisionB), other, jdkB);
         final SideBySide.Found found = new LoadComparison(profile, suite.environment(), comparisons, comparisons)
-                .compare(ComparisonRecord.Kind.BRANCHES, "ab-" + armA.commit7() + "-" + armB.commit7(),
-                        LoadArm.of(armA, profile, javaA, suite.jar()), LoadArm.of(armB, other, javaB, suite.jar()), resumes);
+                .compare(
+                        ComparisonRecord.Kind.BRANCHES,
+                        "ab-" + armA.commit7() + "-" + armB.commit7(),
+                        LoadArm.of(armA, profile, javaA, suite.jar()),
+                        LoadArm.of(armB, other, javaB, suite.jar()),
+                        resumes);
         // The history follows commits, so it must not get the effect of a profile or a JDK.
-        return profileB == null && javaA.equals(javaB) ? ComparisonOutcome.conclude(home, found) : ComparisonOutcome.tell(found.directory());
+        return profileB == null && javaA.equals(javaB)
+                ? ComparisonOutcome.conclude(home, found)
+                : ComparisonOutcome.tell(found.directory());
     }
 
     private Arm labelled(final Arm arm, final Profile profile, final @Nullable Path jdk) {
-        final String label = arm.label() + (profileB == null ? "" : " with profile " + profile.name()) + (jdk == null ? "" : " on " + jdk.getFileName());
+        final String label = arm.label()
+                + (profileB == null ? "" : " with profile " + profile.name())
+                + (jdk == null ? "" : " on " + jdk.getFileName());
         return arm.as(arm.name(), label, List.of());
     }
 

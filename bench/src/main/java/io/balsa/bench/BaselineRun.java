@@ -1,11 +1,10 @@
 package io.balsa.bench;
 
-import io.balsa.bench.load.Workloads;
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.BaselineBuilds;
 import io.balsa.bench.compare.BenchmarkEdits;
 import io.balsa.bench.compare.ComparisonPlans;
-import io.balsa.bench.history.HistoryRecorder;
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
@@ -21,6 +20,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryFile;
+import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.comparison.PlanText;
@@ -67,8 +67,10 @@ final class BaselineRun {
         this.baseline = name("--baseline", baseline);
         settings = (this.save == null && this.baseline == null) || !Workloads.isBuiltIn(profile.settings())
                 ? profile.settings()
-                : profile.settings().with(
-                        BenchSetting.COMPARE_BENCHMARKS, String.join(";", new WantedBenchmarks(command).of(profile.settings())));
+                : profile.settings()
+                        .with(
+                                BenchSetting.COMPARE_BENCHMARKS,
+                                String.join(";", new WantedBenchmarks(command).of(profile.settings())));
         this.resumes = resumes;
     }
 
@@ -142,7 +144,9 @@ final class BaselineRun {
                         earlier,
                         suite.here("B"),
                         BenchmarkEdits.remarks(earlier, suite.here("B"), suite.jar(), plan.benchmarks()));
-        final int code = ComparisonOutcome.worse(ComparisonOutcome.conclude(home, found), ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes));
+        final int code = ComparisonOutcome.worse(
+                ComparisonOutcome.conclude(home, found),
+                ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes));
         return ComparisonOutcome.worse(
                 code,
                 save(

@@ -2,23 +2,18 @@ package io.balsa.bench;
 
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.ComparisonPlans;
-import io.balsa.bench.history.HistoryRecorder;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.SideBySide;
-import io.balsa.compare.comparison.Bisection;
+import io.balsa.compare.SlowdownSearch;
+import io.balsa.compare.build.Commits;
 import io.balsa.compare.comparison.ComparisonRecord;
-import io.balsa.compare.comparison.Slowdown;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
-import io.balsa.compare.verdict.Estimate;
-import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Verdict;
+import io.balsa.compare.history.HistoryRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,84 +67,26 @@ final class BisectCommand implements Callable<Integer> {
         Files.createDirectories(comparisons);
         final Suite suite = Suite.find(home, comparisons);
         final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
-        final String start = builder.start(good, bad);
-        if (!start.equals(good)) {
-            System.out.println(bad + " does not contain " + good + ", so the search starts at their common ancestor: "
-                    + builder.describe(start));
-        }
-        final List<String> commits = builder.between(start, bad);
-        if (builder.resolve(bad).equals(suite.environment().commit())) {
+        final Commits commits = new Commits(home);
+        if (commits.resolve(bad).equals(suite.environment().commit())) {
             options.checkBenchmarks(settings);
         }
-        final Arm armA = builder.build("A", start);
         final SideBySide sides = new SideBySide(suite, ComparisonPlans.of(settings), comparisons);
-        final Judge judge = (commit, left) -> {
-            System.out.printf("%d commits left; %s%n", left, builder.describe(commit));
-            return compare(home, sides, armA, builder.build("B", commit));
-        };
-        final Optional<Slowdown> seen =
-                Slowdown.clearest(judge.verdicts(commits.get(commits.size() - 1), commits.size()));
-        if (seen.isEmpty()) {
-            System.out.println("nothing to search: " + bad + " is not clearly slower than " + start);
-            return Main.EXIT_UNDECIDED;
-        }
-        final Bisection.Range found = new Bisection(commits, (commit, left) -> {
-                    final Outcome outcome = seen.get().in(judge.verdicts(commit, left));
-                    System.out.println("    " + words(outcome));
-                    return outcome;
+        return SlowdownSearch.run(commits, good, bad, (start, commit) -> {
+                    final Arm armA = builder.build("A", start);
+                    final Arm armB = builder.build("B", commit);
+                    final SideBySide.Found found = sides.compare(
+                            ComparisonRecord.Kind.BRANCHES,
+                            "bisect-" + armA.commit7() + "-" + armB.commit7(),
+                            armA,
+                            armB,
+                            List.of());
+                    if (found.record().problems().isEmpty()) {
+                        ComparisonOutcome.remember(home, 0, () -> new HistoryRecorder(home)
+                                .addComparison(found.directory(), found.record()));
+                    }
+                    return found.record();
                 })
-                .run();
-        if (found.isFound()) {
-            System.out.println("made it slower: " + builder.describe(found.first()));
-            return Main.EXIT_REGRESSION;
-        }
-        System.out.println("between " + builder.describe(found.first()) + " and " + builder.describe(found.last())
-                + ": inconclusive at " + builder.describe(String.valueOf(found.undecided()))
-                + "; raise --minutes");
-        return Main.EXIT_UNDECIDED;
-    }
-
-    /** Compares a commit with the commit at which the search starts. */
-    @FunctionalInterface
-    private interface Judge {
-        List<Verdict> verdicts(String commit, int left) throws IOException, InterruptedException;
-    }
-
-    private static List<Verdict> compare(final Path home, final SideBySide sides, final Arm armA, final Arm armB)
-            throws IOException, InterruptedException {
-        final SideBySide.Found found = sides.compare(
-                ComparisonRecord.Kind.BRANCHES,
-                "bisect-" + armA.commit7() + "-" + armB.commit7(),
-                armA,
-                armB,
-                List.of());
-        final ComparisonRecord record = found.record();
-        if (ComparisonOutcome.exitCode(record) == Main.EXIT_INVALID) {
-            throw new IOException(String.join("; ", record.problems()));
-        }
-        for (final Verdict verdict : record.verdicts()) {
-            final Estimate estimate = verdict.estimate();
-            System.out.printf(
-                    Locale.ROOT,
-                    "    %s: %s%n",
-                    verdict.key(),
-                    estimate == null
-                            ? verdict.outcome()
-                            : String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(estimate.effect())));
-        }
-        record.remarks().forEach(remark -> System.out.println("    " + remark));
-        if (record.problems().isEmpty()) {
-            ComparisonOutcome.remember(
-                    home, 0, () -> new HistoryRecorder(home).addComparison(found.directory(), record));
-        }
-        return record.verdicts();
-    }
-
-    private static String words(final Outcome outcome) {
-        return switch (outcome) {
-            case REGRESSED -> "it has the slowdown";
-            case EQUIVALENT, IMPROVED -> "it does not have the slowdown";
-            case INCONCLUSIVE, UNSTABLE -> "inconclusive: it may have the slowdown";
-        };
+                .exitCode();
     }
 }

@@ -2,13 +2,14 @@ package io.balsa.bench;
 
 import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
-import io.balsa.bench.history.HistoryRecorder;
 import io.balsa.bench.profile.Profile;
+import io.balsa.compare.HistoryView;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
@@ -41,16 +42,27 @@ final class ComparisonOutcome {
      *
      * @return the exit code; 0 if the profile names no load
      */
-    static int ofClusters(final Suite suite, final Profile profile, final Arm earlier, final Path comparisons, final boolean resumes)
+    static int ofClusters(
+            final Suite suite, final Profile profile, final Arm earlier, final Path comparisons, final boolean resumes)
             throws InterruptedException {
         if (!LoadComparison.isWanted(profile.settings())) {
             return 0;
         }
         final Arm here = suite.here("B");
         try {
-            return conclude(suite.home(), new LoadComparison(profile, suite.environment(), comparisons, Path.of(suite.environment().dataDisk().directory()))
-                    .compare(ComparisonRecord.Kind.BRANCHES, "ab-" + earlier.commit7() + "-" + here.commit7(),
-                            LoadArm.of(earlier, profile, "", suite.jar()), LoadArm.of(here, profile, "", suite.jar()), resumes));
+            return conclude(
+                    suite.home(),
+                    new LoadComparison(
+                                    profile,
+                                    suite.environment(),
+                                    comparisons,
+                                    Path.of(suite.environment().dataDisk().directory()))
+                            .compare(
+                                    ComparisonRecord.Kind.BRANCHES,
+                                    "ab-" + earlier.commit7() + "-" + here.commit7(),
+                                    LoadArm.of(earlier, profile, "", suite.jar()),
+                                    LoadArm.of(here, profile, "", suite.jar()),
+                                    resumes));
         } catch (final IOException e) {
             System.err.println("clusters not compared: " + Main.reason(e) + "; to skip them, leave turns.loads empty");
             return Main.EXIT_INVALID;
@@ -72,7 +84,7 @@ final class ComparisonOutcome {
     static int remember(final Path home, final int told, final Memory history) {
         try {
             System.out.println("history: " + absolute(history.add()));
-            HistoryCommand.draw(home);
+            HistoryView.draw(home, home.resolve("results"));
             return told;
         } catch (final IOException e) {
             System.err.println("not added to the history: " + Main.reason(e));

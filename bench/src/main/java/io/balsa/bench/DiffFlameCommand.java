@@ -1,9 +1,9 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ArmBuilder;
-import io.balsa.bench.profiling.BranchProfiler;
-import io.balsa.bench.profiling.ProfileEvent;
 import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.flames.BranchProfiler;
+import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import java.io.IOException;

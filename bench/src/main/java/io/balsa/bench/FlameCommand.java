@@ -3,16 +3,16 @@ package io.balsa.bench;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
-import io.balsa.bench.profiling.BenchmarkProfiler;
-import io.balsa.bench.profiling.FlamePage;
 import io.balsa.bench.profiling.LoadFlames;
 import io.balsa.bench.profiling.LoadProfiler;
 import io.balsa.bench.profiling.NodeSamples;
-import io.balsa.bench.profiling.PageHead;
-import io.balsa.bench.profiling.ProfileEvent;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.flames.BenchmarkProfiler;
+import io.balsa.compare.flames.FlamePage;
+import io.balsa.compare.flames.PageHead;
+import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.report.FlameLinks;
@@ -145,7 +145,9 @@ final class FlameCommand implements Callable<Integer> {
         final Profile profile = topology.applyTo(workload.applyTo(options.profile(home)));
         final Topology nodes = Topology.of(profile.settings());
         if (tail != null && !nodes.loadHosts().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--tail needs the time of each command, so this machine must send the load; remove --load-hosts");
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--tail needs the time of each command, so this machine must send the load; remove --load-hosts");
         }
         final List<ProfileEvent> events = options.events(ProfileEvent.CPU, ProfileEvent.WALL);
         final double seconds = options.seconds();
@@ -153,7 +155,12 @@ final class FlameCommand implements Callable<Integer> {
                 home, home.resolve("results"), profile.nodes().jvmArguments());
         final Path directory = options.directory(home, "load-" + environment.commit7());
         final String load = String.format(
-                Locale.ROOT, "%d commands outstanding for %.1f s, profile %s, workload %s", outstanding, seconds, profile.name(), profile.settings().text(BenchSetting.WORKLOAD));
+                Locale.ROOT,
+                "%d commands outstanding for %.1f s, profile %s, workload %s",
+                outstanding,
+                seconds,
+                profile.name(),
+                profile.settings().text(BenchSetting.WORKLOAD));
         final LoadFlames flames = new LoadFlames(environment, directory, load + ", " + nodes.describe(), tail);
         final List<Path> pages = new ArrayList<>();
         System.out.println("starting and warming up " + nodes.describe());

@@ -3,7 +3,7 @@ package io.balsa.bench;
 import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.cluster.ClusterSource;
 import io.balsa.bench.cluster.RunningCluster;
-import io.balsa.bench.history.HistoryRecorder;
+import io.balsa.bench.history.RunHistory;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
@@ -19,6 +19,7 @@ import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.run.BenchRun;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -135,8 +136,13 @@ final class RunCommand implements Callable<Integer> {
         final ClusterSource source = source(profile);
         final Path runs = output == null ? home.resolve("results").resolve("runs") : output;
         final Path data = dataDirectory == null ? runs : dataDirectory;
-        final BaselineRun baselines =
-                new BaselineRun(spec.commandLine(), home, new Profile(profile.name(), compared(profile.settings()), profile.nodes()), save, baseline, resumes);
+        final BaselineRun baselines = new BaselineRun(
+                spec.commandLine(),
+                home,
+                new Profile(profile.name(), compared(profile.settings()), profile.nodes()),
+                save,
+                baseline,
+                resumes);
         makeWritable("--output", runs);
         makeWritable("--data-dir", data);
         final Callable<Integer> baselineRun = baselines.prepare(data);
@@ -173,10 +179,10 @@ final class RunCommand implements Callable<Integer> {
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {
-        final boolean isComparable = outcome == 0 && HistoryRecorder.takes(directory.readRun());
+        final boolean isComparable = outcome == 0 && RunHistory.takes(directory.readRun());
         final int remembered = !isComparable
                 ? outcome
-                : ComparisonOutcome.remember(home, outcome, () -> new HistoryRecorder(home).add(directory));
+                : ComparisonOutcome.remember(home, outcome, () -> RunHistory.add(new HistoryRecorder(home), directory));
         tell(directory, out);
         return remembered;
     }
@@ -209,8 +215,8 @@ final class RunCommand implements Callable<Integer> {
         try (RunningCluster running = new RunningCluster(cluster)) {
             running.start();
             if (profile.settings().text(BenchSetting.SERVICE).isEmpty()) {
- running.checkStore();
- }
+                running.checkStore();
+            }
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--cluster: " + e.getMessage(), e);
         }

@@ -1,12 +1,19 @@
 package io.balsa.compare;
 
 import io.balsa.compare.build.Build;
+import io.balsa.compare.build.Commits;
+import io.balsa.compare.build.ProjectBuilder;
 import io.balsa.compare.build.Workplace;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.flames.BenchmarkProfiler;
+import io.balsa.compare.flames.BranchProfiler;
+import io.balsa.compare.flames.NoSamplesException;
+import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkChoice;
 import io.balsa.compare.fork.ForkEffort;
@@ -14,14 +21,18 @@ import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.JmhBenchmark;
+import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.report.FlameLinks;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
+import io.balsa.compare.result.StampedDirectory;
 import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +46,7 @@ import java.util.stream.Collectors;
  */
 public final class BuildComparison {
     private static final double SECONDS_PER_MINUTE = 60;
+    private static final int PROFILED_FORKS = 3;
 
     private final Workplace place;
     private final ForkEffort effort;
@@ -42,6 +54,8 @@ public final class BuildComparison {
     private final Question question;
     private final List<String> jvmArguments;
     private boolean resumes;
+    private boolean explains;
+    private Path root = Path.of("");
 
     /**
      * Creates a comparison.
@@ -71,6 +85,18 @@ public final class BuildComparison {
         return this;
     }
 
+    /** Sets whether to draw differential flame graphs of the benchmarks that became worse. */
+    public BuildComparison explaining(final boolean wanted) {
+        explains = wanted;
+        return this;
+    }
+
+    /** Sets the directory of the project. The default is the current directory. */
+    public BuildComparison in(final Path project) {
+        root = project;
+        return this;
+    }
+
     /**
      * Compares two builds.
      *
@@ -80,23 +106,114 @@ public final class BuildComparison {
      */
     public Standing compare(final Build then, final Build now, final List<String> wanted)
             throws IOException, InterruptedException {
+        return with(then, now, wanted, pair -> {
+            final SideBySide.Found found = measure(pair, "ab");
+            if (explains) {
+                RegressionFlames.draw(
+                        found.directory(), found.record(), pair.suite(), pair.armA(), pair.armB(), pair.benchmarks());
+            }
+            return ComparisonReport.tell(found.directory(), System.out);
+        });
+    }
+
+    /**
+     * Draws a differential flame graph of each benchmark, and prints the paths of the pages.
+     *
+     * @param seconds sampling time of each fork
+     */
+    public void flames(
+            final Build then,
+            final Build now,
+            final List<String> wanted,
+            final ProfileEvent event,
+            final double seconds)
+            throws IOException, InterruptedException {
+        final Path drawn = with(then, now, wanted, pair -> {
+            pair.remarks().forEach(System.out::println);
+            final Path directory = StampedDirectory.create(
+                            place.folder().resolve(FlameLinks.FOLDER), Instant.now(), "diff")
+                    .toAbsolutePath();
+            final BranchProfiler profiler =
+                    new BranchProfiler(pair.suite().jar(), pair.suite().environment(), directory, System.out::println);
+            final List<String> empty = new ArrayList<>();
+            for (final ForkPlan plan : pair.benchmarks()) {
+                try {
+                    final List<Path> pages = profiler.draw(
+                            pair.armA(), pair.armB(), BenchmarkProfiler.plan(plan, seconds), event, PROFILED_FORKS);
+                    System.out.println("flame graph: " + pages.get(0));
+                } catch (final NoSamplesException e) {
+                    empty.add(String.valueOf(e.getMessage()));
+                }
+            }
+            if (!empty.isEmpty()) {
+                throw new IOException(String.join("\n", empty));
+            }
+            return directory;
+        });
+        System.out.println("graphs of each build: " + drawn);
+    }
+
+    /**
+     * Finds the commit that made one benchmark slower; see {@link SlowdownSearch#run}.
+     *
+     * @throws IllegalArgumentException unless exactly one benchmark matches
+     */
+    public Standing bisect(final ProjectBuilder builder, final String good, final String bad, final List<String> wanted)
+            throws IOException, InterruptedException {
+        final Work<ComparisonRecord> step = pair -> {
+            if (pair.benchmarks().size() != 1) {
+                throw new IllegalArgumentException("name exactly one benchmark: found="
+                        + pair.benchmarks().stream().map(ForkPlan::key).toList());
+            }
+            return measure(pair, "bisect-" + pair.armB().commit7()).record();
+        };
+        return SlowdownSearch.run(
+                new Commits(root),
+                good,
+                bad,
+                (start, commit) -> with(builder.commit(start), builder.commit(commit), wanted, step));
+    }
+
+    /** Two builds that are ready to run, and the chosen benchmarks that both have. */
+    private record Pair(Suite suite, Arm armA, Arm armB, List<ForkPlan> benchmarks, List<String> remarks) {}
+
+    @FunctionalInterface
+    private interface Work<T> {
+        T on(Pair pair) throws IOException, InterruptedException;
+    }
+
+    private SideBySide.Found measure(final Pair pair, final String words) throws IOException, InterruptedException {
+        final SideBySide.Found found = new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
+                .resuming(resumes)
+                .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
+        if (found.record().problems().isEmpty()
+                && !(pair.armA().dirty() && pair.armB().dirty())) {
+            try {
+                new HistoryRecorder(root, place.folder()).addComparison(found.directory(), found.record());
+                HistoryView.draw(root, place.folder());
+            } catch (final IOException e) {
+                // The verdict is still valid.
+                System.err.println("not added to the history: " + e.getMessage());
+            }
+        }
+        return found;
+    }
+
+    private <T> T with(final Build then, final Build now, final List<String> wanted, final Work<T> work)
+            throws IOException, InterruptedException {
         final Path scratch = Files.createTempDirectory(place.folder(), "run-");
         final Path helpers = scratch.resolve("helpers.jar");
         try {
             ForkHelpers.write(helpers);
             FileTree.deleteOnExit(scratch);
-            final Environment environment = EnvironmentReader.read(Path.of(""), place.folder(), List.of());
+            final Environment environment = EnvironmentReader.read(root, place.folder(), List.of());
             final Arm armA = then.arm("A", jvmArguments);
             final Arm armB = now.arm("B", jvmArguments);
             final ForkRunner runner = new ForkRunner(helpers, scratch);
             final List<String> remarks = new ArrayList<>();
             final List<ForkPlan> benchmarks =
                     common(choose(runner.benchmarks(armB), wanted), runner.benchmarks(armA), then.label(), remarks);
-            final SideBySide.Found found = new SideBySide(
-                            new Suite(place.folder(), helpers, environment), plan(benchmarks), place.comparisons())
-                    .resuming(resumes)
-                    .compare(ComparisonRecord.Kind.BRANCHES, "ab", armA, armB, remarks);
-            return ComparisonReport.tell(found.directory(), System.out);
+            return work.on(new Pair(new Suite(place.folder(), helpers, environment), armA, armB, benchmarks, remarks));
         } finally {
             Files.deleteIfExists(helpers);
             Files.deleteIfExists(scratch);

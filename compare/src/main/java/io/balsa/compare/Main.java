@@ -2,19 +2,25 @@ package io.balsa.compare;
 
 import io.balsa.compare.build.Build;
 import io.balsa.compare.build.BuildStore;
+import io.balsa.compare.build.Commits;
+import io.balsa.compare.build.ProjectBuilder;
+import io.balsa.compare.build.Recipe;
 import io.balsa.compare.build.Workplace;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.report.comparison.Standing;
+import io.balsa.compare.scores.ResultFile;
 import io.balsa.compare.scores.ScoreComparison;
 import io.balsa.compare.verdict.Question;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -35,7 +41,11 @@ import picocli.CommandLine.Spec;
             "versus [OPTIONS] OLD.jar NEW.jar [REGEX...]",
             "       versus --save NAME JAR",
             "       versus --baseline NAME NEW.jar [REGEX...]",
-            "       versus OLD.json NEW.json"
+            "       versus OLD.json NEW.json",
+            "       versus flame OLD.jar NEW.jar [REGEX...]     draw differential flame graphs",
+            "       versus bisect --build COMMAND --jar PATH GOOD BAD BENCHMARK",
+            "       versus history [--help]                     show the results of each commit",
+            "       versus report [--help] FILE...              show result files of JMH and HdrHistogram"
         },
         description = {
             "",
@@ -48,7 +58,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Exit codes: 0 not slower; 1 REGRESSED; 2 cannot tell; 3 invalid comparison; 64 wrong command line."
+            "Exit codes: 0 not slower; 1 REGRESSED; 2 cannot tell; 3 invalid comparison; 64 wrong command line.",
+            "bisect exits with 1 if it found the commit, and with 2 otherwise."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -118,6 +129,33 @@ public final class Main implements Callable<Integer> {
             description = "Folder for reports and kept builds. Default: ${DEFAULT-VALUE}.")
     private Path output;
 
+    @Option(
+            names = "--build",
+            paramLabel = "COMMAND",
+            description =
+                    "Shell command that builds the project. Then name branches or commits instead of jars; '.' is this work tree.")
+    private @Nullable String build;
+
+    @Option(names = "--jar", paramLabel = "PATH", description = "The jar that --build writes, as a relative path.")
+    private @Nullable Path builtJar;
+
+    @Option(names = "--flames", description = "Draw differential flame graphs of the benchmarks that became worse.")
+    private boolean explains;
+
+    @Option(
+            names = "--event",
+            paramLabel = "EVENT",
+            defaultValue = "cpu",
+            description = "For flame: cpu, wall, alloc or lock. Default: ${DEFAULT-VALUE}.")
+    private String event;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            defaultValue = "5",
+            description = "For flame: sampling time of each fork. Default: ${DEFAULT-VALUE}.")
+    private double seconds;
+
     private Main() {}
 
     /** Runs the command and exits with its code. */
@@ -132,7 +170,12 @@ public final class Main implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        final CommandLine command = new CommandLine(new Main())
+        return commandLine(new Main());
+    }
+
+    private static CommandLine commandLine(final Object verb) {
+        final CommandLine command = new CommandLine(verb)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpWidth(USAGE_WIDTH)
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(Main::onBadArgument)
@@ -155,7 +198,19 @@ public final class Main implements Callable<Integer> {
             return EXIT_INVALID;
         }
         try {
-            return command.execute(arguments);
+            // Only the first word is a verb, because a benchmark may have the same name.
+            final Object verb =
+                    switch (arguments.length == 0 ? "" : arguments[0]) {
+                        case "report" -> new ReportVerb();
+                        case "history" -> new HistoryVerb(Path.of(""));
+                        default -> null;
+                    };
+            return verb == null
+                    ? command.execute(arguments)
+                    : commandLine(verb)
+                            .setOut(command.getOut())
+                            .setErr(command.getErr())
+                            .execute(Arrays.copyOfRange(arguments, 1, arguments.length));
         } catch (final Error e) {
             command.getErr().println("versus: " + e);
             return EXIT_INVALID;
@@ -190,7 +245,11 @@ public final class Main implements Callable<Integer> {
         if (save != null) {
             name("--save", save);
         }
-        if (words.size() >= 2 && words.subList(0, 2).stream().allMatch(word -> word.endsWith(".json"))) {
+        final String verb = !words.isEmpty() && words.get(0).matches("flame|bisect") ? words.remove(0) : "";
+        if ((build == null) != (builtJar == null) || (builtJar != null && builtJar.isAbsolute())) {
+            throw wrong("--build needs --jar with a relative path, and --jar needs --build");
+        }
+        if (verb.isEmpty() && build == null && words.size() >= 2 && isResult(words.get(0)) && isResult(words.get(1))) {
             if (words.size() > 2) {
                 throw wrong("result files cannot be filtered; they are compared as a whole: unexpected="
                         + String.join(" ", words.subList(2, words.size())));
@@ -199,6 +258,33 @@ public final class Main implements Callable<Integer> {
                     .render());
             return 0;
         }
+        try {
+            return verb.equals("bisect") ? bisect() : withBuilds(verb.equals("flame"));
+        } catch (final IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static boolean isResult(final String word) throws IOException {
+        return word.endsWith(".json") || (!word.endsWith(".jar") && isFile(word) && ResultFile.isText(Path.of(word)));
+    }
+
+    private static boolean isFile(final String word) {
+        return new File(word).isFile();
+    }
+
+    private int bisect() throws IOException, InterruptedException {
+        if (build == null || words.size() < 2 || resumes || save != null || baseline != null) {
+            throw wrong("bisect needs --build, --jar and two commits, and takes no --resume, --save or --baseline");
+        }
+        final Workplace place = Workplace.at(output);
+        return comparison(place)
+                .bisect(builder(place), words.get(0), words.get(1), words.subList(2, words.size()))
+                .exitCode();
+    }
+
+    private int withBuilds(final boolean onlyFlames) throws IOException, InterruptedException {
+        final ProfileEvent sampled = ProfileEvent.parse(event);
         final int jars = baseline != null || (save != null && words.size() == 1) ? 1 : 2;
         if (words.size() < jars) {
             throw wrong(jars == 1 ? "name a jar with benchmarks" : "name two jars with benchmarks, the old one first");
@@ -209,13 +295,16 @@ public final class Main implements Callable<Integer> {
         final String here = ".now-" + ProcessHandle.current().pid();
         final String there = ".then-" + ProcessHandle.current().pid();
         try {
-            final Build now = keep(store, here, words.get(jars - 1));
-            final Standing standing;
-            if (jars == 1 && baseline == null) {
-                standing = Standing.PASS;
-            } else {
-                final Build then = baseline == null ? keep(store, there, words.get(0)) : saved(store, baseline);
-                standing = compare(place, then, now, words.subList(jars, words.size()));
+            final Build now = keep(place, here, words.get(jars - 1));
+            Standing standing = Standing.PASS;
+            if (jars == 2 || baseline != null) {
+                final Build then = baseline == null ? keep(place, there, words.get(0)) : saved(store, baseline);
+                final List<String> wanted = words.subList(jars, words.size());
+                if (onlyFlames) {
+                    comparison(place).flames(then, now, wanted, sampled, seconds);
+                } else {
+                    standing = comparison(place).compare(then, now, wanted);
+                }
             }
             if (save != null) {
                 store.keep(save, List.of(now.jar()), save, now.commit(), now.dirty());
@@ -228,24 +317,33 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private Standing compare(final Workplace place, final Build then, final Build now, final List<String> wanted)
-            throws IOException, InterruptedException {
-        try {
-            return new BuildComparison(
-                            place,
-                            new ForkEffort(warmupIterations, iterations, iterationMs),
-                            minutes,
-                            Question.ofPercent(margin),
-                            Suite.jvmArguments())
-                    .resuming(resumes)
-                    .compare(then, now, wanted);
-        } catch (final IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-        }
+    private BuildComparison comparison(final Workplace place) {
+        return new BuildComparison(
+                        place,
+                        new ForkEffort(warmupIterations, iterations, iterationMs),
+                        minutes,
+                        Question.ofPercent(margin),
+                        Suite.jvmArguments())
+                .resuming(resumes)
+                .explaining(explains);
     }
 
-    private static Build keep(final BuildStore store, final String name, final String jar) throws IOException {
-        return store.keep(name, List.of(Path.of(jar)), jar, Environment.UNKNOWN, true);
+    private ProjectBuilder builder(final Workplace place) {
+        return place.builder(
+                Path.of(""),
+                Recipe.ofJar(List.of("sh", "-c", String.valueOf(build)), String.valueOf(builtJar)),
+                System.out::println);
+    }
+
+    /** Returns the build that a word names: a jar, or a revision if there is a build command. */
+    private Build keep(final Workplace place, final String name, final String word)
+            throws IOException, InterruptedException {
+        if (build == null) {
+            return place.builds().keep(name, List.of(Path.of(word)), word, Environment.UNKNOWN, true);
+        }
+        return word.equals(Commits.HERE)
+                ? builder(place).here(name)
+                : builder(place).commit(word);
     }
 
     private Build saved(final BuildStore store, final String wanted) throws IOException {
@@ -270,19 +368,21 @@ public final class Main implements Callable<Integer> {
     }
 
     private void checkJar(final String jar) {
-        if (!Files.isRegularFile(Path.of(jar))) {
+        if (build == null && !isFile(jar)) {
             throw wrong("no such file: " + jar);
         }
     }
 
     private void checkNumbers() {
         if (!(minutes > 0)
+                || !(seconds > 0)
                 || !(margin > 0 && margin < 100)
                 || warmupIterations < 0
                 || iterations < 1
                 || iterationMs < 1) {
             throw wrong("a number is out of range: minutes=" + minutes + ", margin=" + margin + ", warmup-iterations="
-                    + warmupIterations + ", iterations=" + iterations + ", iteration-ms=" + iterationMs);
+                    + warmupIterations + ", iterations=" + iterations + ", iteration-ms=" + iterationMs + ", seconds="
+                    + seconds);
         }
     }
 

@@ -5,11 +5,12 @@
  *   comparison/      runs a comparison from its first fork to its verdicts
  *     fork/          runs benchmarks in separate JVMs that take turns
  *     verdict/       decides whether a benchmark is slower
- *   build/           keeps the builds that are compared
+ *   build/           builds commits, and keeps the builds
+ *   flames/          draws flame graphs, also of the difference between two builds
  *   maven/           the Maven plugin
  *   history/         stores every measured value, by commit
  *   report/          writes tables and pages
- *   scores/          shows two result files of JMH side by side
+ *   scores/          reads and shows result files of JMH and HdrHistogram
  *     environment/, result/, platform/   the machine, JSON files, git and processes
  * </pre>
  *

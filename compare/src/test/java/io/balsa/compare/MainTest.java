@@ -34,6 +34,13 @@ class MainTest {
         "--baseline main, name a jar",
         "--save a/b a.jar b.jar, --save: not a valid name",
         "a.json b.json sum, compared as a whole: unexpected=sum",
+        "report, FILE",
+        "report --unit h a, found=h",
+        "history (, not a regular expression",
+        "a.jar b.jar report, no such file: a.jar",
+        "bisect a b c, bisect needs --build",
+        "--build make a b, --build needs --jar",
+        "flame --event heat a b, heat",
         "--minuts 3 a b, --minuts"
     })
     void shouldNameTheMistakeWhenTheCommandLineIsWrong(final String line, final String expected) {

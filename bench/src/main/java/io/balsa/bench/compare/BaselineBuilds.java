@@ -1,13 +1,14 @@
 package io.balsa.bench.compare;
 
+import io.balsa.compare.build.Build;
+import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,13 +17,9 @@ import java.util.Optional;
  *
  * <p>The build of a baseline exists only on the machine that saved the baseline. Other machines build the baseline's commit
  * again, which is possible only if the baseline was built without uncommitted changes.
- *
- * <pre>
- *   target/arms/baseline-NAME-TIME.jar     the saved build
- * </pre>
  */
 public final class BaselineBuilds {
-    private final Path arms;
+    private final BuildStore store;
     private final ArmBuilder builder;
 
     /**
@@ -32,14 +29,18 @@ public final class BaselineBuilds {
      * @param builder builds the commit of a baseline if its saved build is missing
      */
     public BaselineBuilds(final Path home, final ArmBuilder builder) {
-        arms = Suite.arms(home);
+        store = new BuildStore(Suite.arms(home));
         this.builder = builder;
     }
 
     /** Saves the build of a new baseline. */
     public void keep(final Baseline baseline, final Path jar) throws IOException {
-        Files.createDirectories(arms);
-        Files.copy(jar, jarOf(baseline), StandardCopyOption.REPLACE_EXISTING);
+        store.keep(
+                nameOf(baseline),
+                List.of(jar),
+                baseline.name(),
+                baseline.environment().commit(),
+                baseline.environment().dirty());
     }
 
     /**
@@ -50,15 +51,15 @@ public final class BaselineBuilds {
         final String commit = baseline.environment().commit();
         final boolean dirty = baseline.environment().dirty();
         final String label = "baseline " + baseline.name();
-        if (Files.isRegularFile(jarOf(baseline))) {
-            return Optional.of(new Arm(name, label, commit, jarOf(baseline), Suite.jvmArguments(), dirty));
-        }
-        if (dirty) {
-            return Optional.empty();
-        }
         try {
-            final Arm built = builder.build(name, commit);
-            return Optional.of(new Arm(name, label, commit, built.jar(), built.jvmArguments(), false));
+            final Optional<Build> kept = store.find(nameOf(baseline));
+            if (kept.isEmpty() && dirty) {
+                return Optional.empty();
+            }
+            final Path jar = kept.isPresent()
+                    ? BuildStore.onlyJar(kept.get())
+                    : builder.build(name, commit).jar();
+            return Optional.of(new Arm(name, label, commit, jar, Suite.jvmArguments(), dirty));
         } catch (final IOException e) {
             // The commit may be missing in this clone of the repository, or it may no longer build.
             return Optional.empty();
@@ -66,11 +67,11 @@ public final class BaselineBuilds {
     }
 
     /**
-     * Returns the jar file of a baseline's build. Its name contains the start time of the first fork, which distinguishes baselines with
+     * Returns the name of a baseline's build. It contains the start time of the first fork, which distinguishes baselines with
      * the same name.
      */
-    private Path jarOf(final Baseline baseline) {
+    private static String nameOf(final Baseline baseline) {
         final long madeAt = Instant.parse(baseline.forks().get(0).startedAt()).toEpochMilli();
-        return arms.resolve("baseline-" + baseline.name() + "-" + madeAt + ".jar");
+        return "baseline-" + baseline.name() + "-" + madeAt;
     }
 }

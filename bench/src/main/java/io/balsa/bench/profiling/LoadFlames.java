@@ -1,6 +1,11 @@
 package io.balsa.bench.profiling;
 
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.flames.DiffPage;
+import io.balsa.compare.flames.FlamePage;
+import io.balsa.compare.flames.NoSamplesException;
+import io.balsa.compare.flames.PageHead;
+import io.balsa.compare.flames.Stacks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

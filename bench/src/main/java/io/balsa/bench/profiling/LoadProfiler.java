@@ -9,6 +9,8 @@ import io.balsa.bench.run.LoadSender;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.LocalSender;
 import io.balsa.bench.run.SentLoad;
+import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.Profiler;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.kv.tools.NodeProfile;
@@ -74,11 +76,11 @@ public final class LoadProfiler implements AutoCloseable {
         final int leaderId = cluster.awaitLeader();
         final List<Integer> nodeIds = cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
         for (final int nodeId : nodeIds) {
-            Profiler.start(cluster.machine(nodeId), cluster.pid(nodeId), event, recordingOf(nodeId));
+            Profiler.start(cluster.machine(nodeId)::profile, cluster.pid(nodeId), event, recordingOf(nodeId));
         }
         final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
         for (final int nodeId : nodeIds) {
-            Profiler.stop(cluster.machine(nodeId), cluster.pid(nodeId), event);
+            Profiler.stop(cluster.machine(nodeId)::profile, cluster.pid(nodeId), event);
         }
         final List<NodeSamples> nodes = new ArrayList<>();
         for (final int nodeId : nodeIds) {

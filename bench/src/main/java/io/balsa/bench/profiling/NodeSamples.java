@@ -1,5 +1,8 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.Recording;
+import io.balsa.compare.flames.Stacks;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param commits send and answer times of each command; null if other machines sent the load
  * @param clockAheadNs how far the clock of the samples is ahead of the clock of the commands
  */
-public record NodeSamples(String role, int nodeId, ProfileEvent event, Path recording, @Nullable CommitTimes commits, long clockAheadNs) {
+public record NodeSamples(
+        String role,
+        int nodeId,
+        ProfileEvent event,
+        Path recording,
+        @Nullable CommitTimes commits,
+        long clockAheadNs) {
     /**
      * A stack frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to
      * end.
@@ -37,7 +46,8 @@ public record NodeSamples(String role, int nodeId, ProfileEvent event, Path reco
      * @throws IOException if the recording cannot be read
      */
     public Stacks during(final CommitTimes.Tail tail) throws IOException {
-        return ofAgents(Recording.read(recording, event, timeNs -> tail.intervals().contains(timeNs - clockAheadNs)));
+        return ofAgents(
+                Recording.read(recording, event, timeNs -> tail.intervals().contains(timeNs - clockAheadNs)));
     }
 
     private Stacks ofAgents(final Stacks stacks) {

@@ -7,9 +7,11 @@ import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.ForkHelpers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +30,8 @@ class BaselineBuildsTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        jar = Files.writeString(home.resolve("benchmarks.jar"), "a build");
+        jar = home.resolve("benchmarks.jar");
+        ForkHelpers.write(jar);
         builds = new BaselineBuilds(home, new ArmBuilder(new Suite(home, jar, here), line -> {}));
     }
 
@@ -40,6 +43,7 @@ class BaselineBuildsTest {
     @Test
     void shouldRunASavedBuildEvenIfItHadLocalChanges() throws IOException, InterruptedException {
         builds.keep(baseline(1, true), jar);
+        final byte[] content = Files.readAllBytes(jar);
         Files.delete(jar);
 
         final Optional<Arm> found = builds.find(baseline(1, true), "A");
@@ -47,8 +51,18 @@ class BaselineBuildsTest {
         assertThat(found).hasValueSatisfying(arm -> {
             assertThat(arm.label()).isEqualTo("baseline master");
             assertThat(arm.dirty()).isTrue();
-            assertThat(arm.jar()).hasContent("a build");
+            assertThat(arm.jar()).hasBinaryContent(content);
         });
+    }
+
+    @Test
+    void shouldRunABuildThatWasKeptAsAPlainJar() throws IOException, InterruptedException {
+        final long madeAt =
+                Instant.parse(baseline(1, true).forks().get(0).startedAt()).toEpochMilli();
+        final Path kept = Files.copy(
+                jar, Files.createDirectories(Suite.arms(home)).resolve("baseline-master-" + madeAt + ".jar"));
+
+        assertThat(builds.find(baseline(1, true), "A").map(Arm::jar)).contains(kept);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryFile;
 import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.HistoryRecord.Kind;
+import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Session;
 import java.io.IOException;
@@ -160,7 +161,7 @@ class HistoryRecorderTest {
         final RunDirectory run = SampleRun.write(results.resolve("runs"));
         run.pointLatestHere();
 
-        recorder.add(RunDirectory.open(results.resolve("runs").resolve("latest")));
+        RunHistory.add(recorder, RunDirectory.open(results.resolve("runs").resolve("latest")));
 
         assertThat(new HistoryFile(results).read())
                 .singleElement()

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.flames.BenchmarkProfiler;
+import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import java.io.IOException;

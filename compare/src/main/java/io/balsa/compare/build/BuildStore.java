@@ -110,6 +110,13 @@ public final class BuildStore {
                 Boolean.parseBoolean(attributes.getValue(DIRTY))));
     }
 
+    /** Returns the original jar of a build that consists of one jar. Unlike {@link Build#jar}, it can be copied elsewhere. */
+    public static Path onlyJar(final Build build) throws IOException {
+        final String copies = attributes(build.jar()).getValue(COPIES);
+        // Earlier versions stored such a jar directly under the name of the build.
+        return copies == null ? build.jar() : build.jar().resolveSibling(copies).resolve("0");
+    }
+
     /** Returns the names of all builds that were named by a user. */
     public List<String> names() throws IOException {
         if (!Files.isDirectory(folder)) {

@@ -1,7 +1,6 @@
 package io.balsa.compare.history;
 
 import io.balsa.compare.history.CommitChain.Effect;
-import io.balsa.compare.history.MetricHistory.Point;
 import io.balsa.compare.verdict.Question;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.balsa.compare.history;
 
-import io.balsa.compare.history.MetricHistory.Point;
 import io.balsa.compare.verdict.Estimate;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -55,14 +55,6 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     }
 
     /**
-     * A figure, with the measurement that it belongs to.
-     *
-     * @param isJoined whether this point is comparable with the previous point. It is false if no chain of comparisons connects the two
-     *     commits. The speed of the machine may then have changed between the measurements
-     */
-    public record Point(HistoryRecord record, Figure figure, boolean isJoined) {}
-
-    /**
      * The start of a new level. A level is a value at which the metric stays for some time.
      *
      * @param at index of the first point of the new level

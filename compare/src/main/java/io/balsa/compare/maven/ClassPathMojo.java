@@ -1,5 +1,6 @@
 package io.balsa.compare.maven;
 
+import io.balsa.compare.build.Recipe;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Mojo(name = "classpath", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 public final class ClassPathMojo extends AbstractMojo {
     /** Name of the property that holds the path of the output file. */
-    static final String FILE = "versus.classpath";
+    static final String FILE = Recipe.CLASS_PATH_FILE;
 
     private static final Object ONE_WRITER = new Object();
 

@@ -1,97 +1,55 @@
 package io.balsa.compare.scores;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.math.BigDecimal;
 import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /**
- * The score of a benchmark.
+ * One result of a benchmark.
  *
- * @param forks number of JVMs in which it was measured
- * @param low lower end of JMH's confidence interval; {@code null} if there was only one iteration
- * @param high upper end
- * @param jdk version of the JDK
+ * @param metric name of a secondary result or a percentile; empty for the primary result
+ * @param error half the width of JMH's confidence interval; NaN if unknown
  */
-record Score(double value, @Nullable Double low, @Nullable Double high, String unit, int forks, String jdk) {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+record Score(Run run, String metric, double value, double error, String unit) {
+    private static final Pattern QUANTILE = Pattern.compile("(?<=^p|:p)[01][.,]\\d+$");
 
     /**
-     * Reads a file that JMH wrote with {@code -rf json}.
+     * How a benchmark was run. Numbers that the file does not contain are 0, and such texts are empty.
      *
-     * @return the scores in the order of the file; each key consists of the full name, the parameters and the mode
-     * @throws IOException if the file contains no scores
+     * @param forks number of JVMs in which it was measured
      */
-    static Map<String, Score> read(final Path file) throws IOException {
-        final JsonNode runs;
-        try {
-            // Pass bytes, so that the parser detects UTF-16 and byte order marks. Some shells and editors write files
-            // in these forms.
-            runs = MAPPER.readTree(Files.readAllBytes(file));
-        } catch (final NoSuchFileException e) {
-            throw new IOException("no such file: " + file, e);
-        } catch (final JacksonException e) {
-            throw new IOException("not JSON: file=" + file + ", problem=" + e.getOriginalMessage(), e);
-        }
-        final Map<String, Score> scores = new LinkedHashMap<>();
-        for (final JsonNode run : runs) {
-            final JsonNode metric = run.path("primaryMetric");
-            if (metric.path("score").isNumber() && run.path("benchmark").isTextual()) {
-                scores.put(keyOf(run), of(run, metric));
-            }
-        }
-        if (scores.isEmpty()) {
-            throw new IOException("no JMH scores: file=" + file + "; write them with -rf json -rff FILE");
-        }
-        return scores;
-    }
+    record Run(String benchmark, Map<String, String> parameters, String mode, int threads, int forks, String jdk) {}
 
-    private static Score of(final JsonNode run, final JsonNode metric) {
-        final List<Double> range = new ArrayList<>();
-        metric.path("scoreConfidence").forEach(end -> {
-            if (end.isNumber()) {
-                range.add(end.asDouble());
-            }
-        });
-        final boolean isKnown = range.size() == 2;
+    /** Creates a score. Versions of JMH spell a metric in several ways: {@code get·p0.99} and {@code p0.99} both become {@code p99}. */
+    static Score of(final Run run, final String label, final double value, final double error, final String unit) {
+        final String method = run.benchmark().substring(run.benchmark().lastIndexOf('.') + 1);
+        final String name =
+                label.replaceAll("[·?\\uFFFD]+", ":").replaceFirst("^(" + Pattern.quote(method) + ")?:", "");
         return new Score(
-                metric.path("score").asDouble(),
-                isKnown ? range.get(0) : null,
-                isKnown ? range.get(1) : null,
-                metric.path("scoreUnit").asText(),
-                run.path("forks").asInt(),
-                run.path("jdkVersion").asText());
+                run,
+                QUANTILE.matcher(name)
+                        .replaceFirst(found -> new BigDecimal(found.group().replace(',', '.'))
+                                .movePointRight(2)
+                                .stripTrailingZeros()
+                                .toPlainString()),
+                value,
+                error,
+                unit);
     }
 
-    private static String keyOf(final JsonNode run) {
-        final Map<String, String> parameters = new TreeMap<>();
-        run.path("params")
-                .properties()
-                .forEach(each -> parameters.put(each.getKey(), each.getValue().asText()));
-        return run.path("benchmark").asText() + (parameters.isEmpty() ? "" : parameters) + " "
-                + run.path("mode").asText();
+    /** Returns the class and the method of a benchmark. JMH's text tables omit or shorten the package. */
+    static String shortName(final String benchmark) {
+        return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
     }
 
-    /** Returns whether the intervals of two scores do not overlap; {@code false} if an interval is unknown. */
-    boolean isApartFrom(final Score other) {
-        return low != null
-                && high != null
-                && other.low != null
-                && other.high != null
-                && (low > other.high || high < other.low);
+    /** Converts this score to a unit with the same {@link Numbers#base}. */
+    Score in(final String other) {
+        final double factor = Numbers.factor(unit) / Numbers.factor(other);
+        return new Score(run, metric, value * factor, error * factor, other);
     }
 
-    /** Returns whether the score is a time and not a rate. For a time, less is better. */
+    /** Returns whether a primary result is a time and not a rate. For a time, less is better. */
     boolean isTime() {
-        return unit.endsWith("/op");
+        return !unit.startsWith("ops/");
     }
 }

@@ -1,122 +1,236 @@
 package io.balsa.compare.scores;
 
+import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Shows two files of scores side by side. There is no verdict, because the files were measured one after the other. The speed of the machine may
+ * Shows result files side by side. There is no verdict, because the files were measured one after the other. The speed of the machine may
  * have changed in between.
  */
 public final class ScoreComparison {
-    /** Matches the package at the start of a key. */
-    private static final Pattern PACKAGE = Pattern.compile("^(?:[^.{ ]+\\.)*(?=[^.{ ]+\\.[^.{ ]+[{ ])");
+    private static final int NAMED_ROWS = 5;
 
-    private final List<Pair> pairs;
-    private final List<String> others;
+    final List<ResultFile> files;
+    final List<String> labels;
+    final List<ScoreRow> rows;
 
-    private ScoreComparison(final List<Pair> pairs, final List<String> others) {
-        this.pairs = pairs;
-        this.others = others;
+    private ScoreComparison(final List<ResultFile> files, final List<String> labels) {
+        this.files = files;
+        this.labels = labels;
+        rows = ScoreRow.of(files);
     }
 
-    private record Pair(String key, Score then, Score now) {}
+    /** Compares each file with the first one. */
+    public static ScoreComparison of(final List<ResultFile> given) {
+        final List<ResultFile> files = given.stream()
+                .sorted(Comparator.comparing(file -> file.scores.isEmpty()))
+                .toList();
+        final List<String> names =
+                files.stream().map(file -> file.path.getFileName().toString()).toList();
+        return new ScoreComparison(
+                files,
+                Set.copyOf(names).size() == names.size()
+                        ? names
+                        : files.stream().map(file -> file.path.toString()).toList());
+    }
 
     /**
-     * Reads two files that JMH wrote with {@code -rf json}.
+     * Reads an old and a new file.
      *
-     * @throws IOException if a file contains no scores, or if the files have no benchmark in common
+     * @throws IOException if a file contains no results, or if the files have no benchmark in common
      */
     public static ScoreComparison read(final Path then, final Path now) throws IOException {
-        final Map<String, Score> earlier = Score.read(then);
-        final Map<String, Score> later = Score.read(now);
-        final List<Pair> pairs = new ArrayList<>();
-        final Set<String> others = new LinkedHashSet<>(earlier.keySet());
-        others.addAll(later.keySet());
-        later.forEach((key, score) -> {
-            final Score before = earlier.get(key);
-            if (before != null && before.unit().equals(score.unit())) {
-                pairs.add(new Pair(key, before, score));
-                others.remove(key);
-            }
-        });
-        if (pairs.isEmpty()) {
-            throw new IOException("no benchmark is in both files with the same parameters, mode and unit: first=" + then
-                    + ", second=" + now);
+        final ScoreComparison both = new ScoreComparison(
+                List.of(ResultFile.read(then, null), ResultFile.read(now, null)), List.of("old", "new"));
+        if (!both.rows.isEmpty()
+                && both.rows.stream().allMatch(row -> row.scores().size() == 1)) {
+            throw new IOException("no benchmark is in both files with the same parameters, mode and threads: first="
+                    + then + ", second=" + now + "; versus report shows the files anyway");
         }
-        return new ScoreComparison(pairs, List.copyOf(others));
+        return both;
     }
 
-    /** Renders a table, and explains how reliable it is. */
+    /** Renders the tables, and explains how reliable they are. */
     public String render() {
-        final Table table = new Table("JMH scores", "<benchmark", "old", "new", "change", "<JMH's intervals");
-        for (final Pair pair : pairs) {
-            table.row(
-                    nameOf(pair.key()),
-                    text(pair.then()),
-                    text(pair.now()),
-                    change(pair.then(), pair.now()),
-                    word(pair.then(), pair.now()));
+        return Stream.concat(
+                        Stream.concat(details().stream(), summaries().stream()).map(TextTables::render),
+                        notes().stream())
+                .collect(Collectors.joining("\n", "", "\n"))
+                .replaceAll("[\\p{Cc}&&[^\\n]]", "?");
+    }
+
+    List<Table> details() {
+        return filled(scores("JMH scores", true), scores("Secondary results and percentiles", false));
+    }
+
+    List<Table> summaries() {
+        return filled(means(), latencies());
+    }
+
+    private static List<Table> filled(final Table... tables) {
+        return Stream.of(tables).filter(table -> !table.rows().isEmpty()).toList();
+    }
+
+    /** Returns the number of files with scores. They come first. */
+    private int scored() {
+        return (int) files.stream().filter(file -> !file.scores.isEmpty()).count();
+    }
+
+    private Table scores(final String title, final boolean primary) {
+        final List<String> columns = new ArrayList<>(List.of("<benchmark", labels.get(0)));
+        for (int file = 1; file < scored(); file++) {
+            columns.addAll(List.of(labels.get(file), "change", "<JMH's intervals"));
         }
-        final StringBuilder text = new StringBuilder(TextTables.render(table));
-        if (!others.isEmpty()) {
-            text.append("\nNot compared (missing in one file, or measured in different units): ")
-                    .append(others.stream().map(this::nameOf).collect(Collectors.joining(", ")));
+        final Table table = new Table(title, columns.toArray(String[]::new));
+        rows.stream().filter(row -> row.isPrimary() == primary).forEach(row -> {
+            final Score then = row.scores().get(0);
+            final List<String> cells = new ArrayList<>(List.of(row.name(), text(then)));
+            for (int file = 1; file < scored(); file++) {
+                final Score now = row.scores().get(file);
+                cells.add(text(now));
+                cells.addAll(
+                        then == null || now == null
+                                ? List.of("", "")
+                                : List.of(change(then.value(), now.value()), word(then, now)));
+            }
+            table.row(cells.toArray(String[]::new));
+        });
+        return table;
+    }
+
+    /** Times and rates have separate means. Each mean covers only the scores that all files have, so that the means are comparable. */
+    private Table means() {
+        final Table table = new Table(
+                "Geometric mean" + (scored() > 1 ? " of the scores that all files have" : ""),
+                "<file",
+                "<mode",
+                "scores",
+                "mean",
+                scored() > 1 ? "change" : "");
+        final Map<String, List<ScoreRow>> groups = rows.stream()
+                .filter(row -> row.isPrimary()
+                        && row.scores().values().stream()
+                                        .filter(score -> score.value() > 0)
+                                        .count()
+                                == scored())
+                .collect(Collectors.groupingBy(
+                        row -> row.key().mode() + row.key().baseUnit(), TreeMap::new, Collectors.toList()));
+        for (final List<ScoreRow> group : groups.values()) {
+            final Score first = group.get(0).first();
+            final double[] logs = new double[scored()];
+            group.forEach(row -> row.scores()
+                    .forEach((file, score) ->
+                            logs[file] += Math.log(score.in(first.unit()).value()) / group.size()));
+            for (int file = 0; file < logs.length; file++) {
+                table.row(
+                        labels.get(file),
+                        first.run().mode() + (first.isTime() ? ", less" : ", more") + " is better",
+                        Format.count(group.size()),
+                        Numbers.text(Math.exp(logs[file])) + " " + first.unit(),
+                        file == 0 ? "" : change(Math.exp(logs[0]), Math.exp(logs[file])));
+            }
         }
-        final List<String> jdks = pairs.stream()
-                .flatMap(pair -> Stream.of(pair.then().jdk(), pair.now().jdk()))
+        return table;
+    }
+
+    private Table latencies() {
+        final Table table = new Table("Latency in ms", "<file", "count", "p50", "p90", "p99", "p99.9", "p99.99", "max");
+        for (int file = 0; file < files.size(); file++) {
+            for (final Distribution one : files.get(file).distributions) {
+                table.row(Stream.concat(
+                                Stream.of((labels.get(file) + " " + one.tag()).strip(), Format.count(one.count())),
+                                DoubleStream.of(50, 90, 99, 99.9, 99.99, 100)
+                                        .map(one.msAt())
+                                        .mapToObj(Numbers::text))
+                        .toArray(String[]::new));
+            }
+        }
+        return table;
+    }
+
+    List<String> notes() {
+        final Set<String> notes = new LinkedHashSet<>();
+        files.forEach(file -> notes.addAll(file.notes));
+        name(
+                notes,
+                "Not compared (missing in one file, or measured in different units): ",
+                row -> row.scores().size() < scored());
+        name(notes, "The numbers of threads differ: ", row -> row.threads().size() > 1);
+        final List<Score.Run> runs = files.stream()
+                .flatMap(file -> file.scores.stream())
+                .map(Score::run)
+                .toList();
+        final List<String> jdks = runs.stream()
+                .map(Score.Run::jdk)
+                .filter(jdk -> !jdk.isEmpty())
                 .distinct()
                 .toList();
         if (jdks.size() > 1) {
-            text.append("\nThe JDKs differ: ").append(String.join(", ", jdks));
+            notes.add("The JDKs differ: " + String.join(", ", jdks));
         }
-        if (pairs.stream()
-                .anyMatch(pair -> pair.then().forks() < 2 || pair.now().forks() < 2)) {
-            text.append("\n"
-                    + "Some scores come from a single JVM. The same code can differ by 10% from one JVM to the"
-                    + " next.");
+        if (runs.stream().anyMatch(run -> run.forks() == 1)) {
+            notes.add("Some scores come from a single JVM. The same code can differ by 10% from one JVM to the next.");
         }
-        return text.append("\n"
-                        + "This is not a verdict. The files were measured one after the other. A change in the"
-                        + " machine's speed between the two runs can outweigh a change in the code.")
-                .append("\nFor a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar\n")
-                .toString();
+        if (scored() > 1) {
+            notes.add(
+                    "This is not a verdict. The files were measured one after the other. A change in the machine's speed between the two runs can outweigh a change in the code.");
+            notes.add("For a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar");
+        }
+        return List.copyOf(notes);
     }
 
-    /** Returns the key without its package, unless another benchmark has the same name in another package. */
-    private String nameOf(final String key) {
-        final String name = PACKAGE.matcher(key).replaceFirst("");
-        return Stream.concat(pairs.stream().map(Pair::key), others.stream())
-                                .filter(other ->
-                                        PACKAGE.matcher(other).replaceFirst("").equals(name))
-                                .count()
-                        > 1
-                ? key
-                : name;
+    private void name(final Set<String> notes, final String problem, final Predicate<ScoreRow> hasIt) {
+        final List<String> names = rows.stream()
+                .filter(ScoreRow::isPrimary)
+                .filter(hasIt)
+                .map(ScoreRow::name)
+                .toList();
+        if (!names.isEmpty()) {
+            notes.add(problem
+                    + names.stream().limit(NAMED_ROWS).collect(Collectors.joining("; "))
+                    + (names.size() > NAMED_ROWS ? "; and " + (names.size() - NAMED_ROWS) + " more" : ""));
+        }
     }
 
-    private static String text(final Score score) {
-        return String.format(Locale.ROOT, "%.4g %s", score.value(), score.unit());
+    private static String text(final @Nullable Score score) {
+        if (score == null) {
+            return "-";
+        }
+        final double share = Math.abs(score.error() / score.value());
+        return Numbers.text(score.value()) + " " + score.unit()
+                + (Double.isFinite(share) ? String.format(Locale.ROOT, " +-%.1f%%", 100 * share) : "");
     }
 
-    private static String change(final Score then, final Score now) {
-        return String.format(Locale.ROOT, "%+.1f%%", 100 * (now.value() / then.value() - 1));
+    private static String change(final double then, final double now) {
+        final double share = then == now ? 0 : (now - then) / Math.abs(then);
+        return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f%%", 100 * share) : then == 0 ? "from 0" : "";
     }
 
     private static String word(final Score then, final Score now) {
-        if (!now.isApartFrom(then)) {
-            return then.low() == null || now.low() == null ? "unknown" : "overlap";
+        final double gap = Math.abs(now.value() - then.value()) - now.error() - then.error();
+        if (!(gap > 0)) {
+            return Double.isNaN(gap) ? "unknown" : "overlap";
         }
-        return (now.value() > then.value()) == now.isTime() ? "apart: slower" : "apart: faster";
+        final boolean isMore = now.value() > then.value();
+        if (!now.metric().isEmpty()) {
+            return isMore ? "apart: more" : "apart: less";
+        }
+        return isMore == now.isTime() ? "apart: slower" : "apart: faster";
     }
 }

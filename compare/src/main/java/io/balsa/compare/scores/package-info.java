@@ -1,4 +1,13 @@
-/** Reads two JSON result files of JMH, and shows their scores side by side. */
+/**
+ * Shows result files of JMH and HdrHistogram.
+ *
+ * <pre>
+ *   ResultFile        recognises the format; JmhJson, JmhCsv, JmhText and HdrText read it
+ *   ScoreRow          matches the scores of several files
+ *   ScoreComparison   tables and warnings
+ *   ScorePage         charts
+ * </pre>
+ */
 @NullMarked
 package io.balsa.compare.scores;
 

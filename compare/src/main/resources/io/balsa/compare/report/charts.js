@@ -112,6 +112,10 @@
       height: 260, legend: true, palette: null,
       x: { name: "time", log: true, format: milliseconds, splits: logSplits }, y: { format: value => Math.round(value) + "%", range: [0, 100] },
     },
+    parameter: {
+      height: 240, legend: true, palette: null, marked: true, spanGaps: true,
+      x: { name: "parameter", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true },
+    },
     history: {
       height: 210, legend: true, palette: ["--s0"], marked: true, band: true,
       x: { name: "commit", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true, zeros: true },
@@ -286,6 +290,10 @@
       // Leaves space for the events above the chart, and for the last label on the right.
       padding: [kind.eventful ? (Object.keys(eventRows).length + 1) * eventRowHeight : null, kind.x.format === percentile ? LAST_LABEL : null, null, null],
     };
+    if (!kind.palette) {
+      // Dashes distinguish the lines that must repeat a colour.
+      options.series.slice(1 + colors.length).forEach(series => { series.dash = [6, 4]; });
+    }
     if (kind.points && !kind.x.splits) {
       options.axes[0].splits = () => chart.x;
       options.axes[0].filter = (plot, splits) => splits;

@@ -89,7 +89,7 @@ class BlameTest {
         final MetricHistory history = MetricHistory.of(records, "fork.Log.append.time"::equals, Ancestry.UNKNOWN)
                 .get(0);
 
-        assertThat(history.points()).extracting(MetricHistory.Point::isJoined).containsExactly(true, true, false, true);
+        assertThat(history.points()).extracting(Point::isJoined).containsExactly(true, true, false, true);
     }
 
     private List<String> blamed() {

@@ -47,12 +47,12 @@ class ScoreComparisonTest {
     }
 
     @Test
-    void shouldSayWhatMustBeEqualWhenOnlyTheUnitsDiffer() throws IOException {
+    void shouldSayWhatMustBeEqualWhenOnlyTheModesDiffer() throws IOException {
         final Path then = scores("then.json", 100, 5);
         final Path now = Files.writeString(
-                folder.resolve("now.json"), Files.readString(then).replace("ns/op", "us/op"));
+                folder.resolve("now.json"), Files.readString(then).replace("avgt", "ss"));
 
-        assertThatThrownBy(() -> ScoreComparison.read(then, now)).hasMessageContaining("mode and unit");
+        assertThatThrownBy(() -> ScoreComparison.read(then, now)).hasMessageContaining("mode and threads");
     }
 
     @Test

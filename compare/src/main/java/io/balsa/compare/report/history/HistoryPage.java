@@ -3,7 +3,7 @@ package io.balsa.compare.report.history;
 import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.MetricHistory;
 import io.balsa.compare.history.MetricHistory.Change;
-import io.balsa.compare.history.MetricHistory.Point;
+import io.balsa.compare.history.Point;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HistoryLink;

@@ -4,7 +4,7 @@ import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.MetricHistory;
 import io.balsa.compare.history.MetricHistory.Change;
-import io.balsa.compare.history.MetricHistory.Point;
+import io.balsa.compare.history.Point;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;

@@ -1,0 +1,33 @@
+package io.balsa.compare.maven;
+
+import io.balsa.compare.flames.ProfileEvent;
+import java.io.IOException;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+
+/** Draws differential flame graphs of this work tree against another commit. */
+@Mojo(name = "flame", aggregator = true)
+public final class FlameMojo extends ProjectMojo {
+    /** Branch, tag or commit to compare with. Default: HEAD. */
+    @Parameter(property = "base")
+    private String base = "HEAD";
+
+    /** The event to sample: cpu, wall, alloc or lock. Default: cpu. */
+    @Parameter(property = "versus.event")
+    private String event = "cpu";
+
+    /** Sampling time of each fork. */
+    @Parameter(property = "versus.seconds", defaultValue = "5")
+    private double seconds;
+
+    @Override
+    void run() throws IOException, InterruptedException {
+        final ProfileEvent sampled = ProfileEvent.parse(event);
+        final String name = ".now-" + ProcessHandle.current().pid();
+        try {
+            comparison().flames(builder().commit(base), builder().here(name), wanted(), sampled, seconds);
+        } finally {
+            place().builds().remove(name);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.balsa.compare.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.compare.fork.ForkHelpers;
+import io.balsa.compare.platform.SampleRepository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests when a commit is built, and when an earlier build is used. */
+class ProjectBuilderTest {
+    /** A shell script in place of Maven. It writes the current folder as the class path to the file that the last argument names. */
+    private static final String MAVEN = "for word; do :; done; pwd >\"${word#*=}\"";
+
+    private final List<String> told = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private SampleRepository repository;
+    private BuildStore store;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        repository = SampleRepository.in(Files.createDirectory(folder.resolve("project")));
+        store = new BuildStore(folder.resolve("builds"));
+    }
+
+    private Build build(final String... options) throws IOException, InterruptedException {
+        final List<String> command = new ArrayList<>(List.of("sh", "-c", MAVEN, "mvn"));
+        command.addAll(List.of(options));
+        return new ProjectBuilder(
+                        repository.path(), store, folder.resolve("trees"), Recipe.ofClassPath(command), told::add)
+                .commit("HEAD");
+    }
+
+    @Test
+    void shouldBuildACommitOnceWhenTheOptionsAreTheSame() throws Exception {
+        final Build first = build("-Pfast", "-Da=1", "-Db=2", "-Dversus.iterations=10");
+        final Build second = build("-Pfast", "-Db=2", "-Da=1", "-Dversus.iterations=20");
+
+        assertThat(second).isEqualTo(first);
+        assertThat(told).containsExactly("building HEAD");
+    }
+
+    @Test
+    void shouldBuildACommitAgainWhenAProfileOrAPropertyDiffers() throws Exception {
+        final Build plain = build();
+        final Build profile = build("-Pfast");
+        final Build property = build("-Da=1");
+
+        assertThat(List.of(plain.jar(), profile.jar(), property.jar())).doesNotHaveDuplicates();
+        assertThat(told).hasSize(3);
+        assertThat(store.names()).as("names that a user gave").isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheJarOfAnyBuildCommand() throws Exception {
+        final Path jar = folder.resolve("made.jar");
+        ForkHelpers.write(jar);
+        final List<String> command = List.of("cp", jar.toString(), "b.jar");
+        final Workplace place = Workplace.at(folder);
+
+        assertThat(BuildStore.onlyJar(place.builder(repository.path(), Recipe.ofJar(command, "b.jar"), told::add)
+                        .commit("HEAD")))
+                .hasSameBinaryContentAs(jar);
+        assertThatThrownBy(() -> place.builder(repository.path(), Recipe.ofJar(command, "c.jar"), told::add)
+                        .commit("HEAD"))
+                .hasMessageContaining("missing=c.jar");
+    }
+
+    @Test
+    void shouldReportOnlyTheCauseWhenMavenFails() {
+        final String output =
+                "printf '[ERROR] %s\\n' 'COMPILATION ERROR : ' '' 'A.java:[3,5] not a statement' '-> [Help 1]' ''"
+                        + " 'To see the full stack trace of the errors, use -e' 'http://help'; exit 1";
+        final ProjectBuilder builder = new ProjectBuilder(
+                repository.path(),
+                store,
+                folder.resolve("trees"),
+                Recipe.ofClassPath(List.of("sh", "-c", output)),
+                told::add);
+
+        assertThatThrownBy(() -> builder.here("main"))
+                .isInstanceOf(IOException.class)
+                .hasMessageEndingWith("output=COMPILATION ERROR : | A.java:[3,5] not a statement");
+    }
+}

@@ -1,0 +1,149 @@
+package io.balsa.compare.scores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.browser.Browser;
+import io.balsa.browser.PageCheck;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.HdrHistogram.DoubleHistogram;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every format gives the same figures, and no result is lost. */
+class ResultFileTest {
+    private static final String HEAD = "Benchmark,Mode,Threads,Samples,Score,Score Error (99.9%),Unit,Param: size\n";
+
+    @TempDir
+    private Path folder;
+
+    private int written;
+
+    private ResultFile read(final String text, final Charset encoding) throws IOException {
+        return ResultFile.read(Files.writeString(folder.resolve("f" + written++), text, encoding), null);
+    }
+
+    private ResultFile read(final String text) throws IOException {
+        return read(text, StandardCharsets.UTF_8);
+    }
+
+    private String report(final String... texts) throws IOException {
+        final List<ResultFile> files = new ArrayList<>();
+        for (final String text : texts) {
+            files.add(read(text));
+        }
+        return ScoreComparison.of(files).render().replaceAll(" +", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+                [{"benchmark": "a.Map.get", "mode": "sample", "threads": 8, "params": {"size": "1, 2"},
+                  "primaryMetric": {"score": 12.5, "scoreError": 0.5, "scoreUnit": "us/op", "scorePercentiles": {"99.0": 30}},
+                  "secondaryMetrics": {"get·p0.99": {"score": 30, "scoreError": "NaN", "scoreUnit": "us/op"},
+                    "·gc": {"score": 1e-4, "scoreError": "NaN", "scoreUnit": "B/op"}}}]
+                """, """
+                "Benchmark";"Mode";"Threads";"Samples";"Score";"Score Error (99,9%)";"Unit";"Param: size";"Param: no"
+                "a.Map.get";"sample";8;5;12,5;0,5;"us/op";"1, 2";
+                "a.Map.get:p0.99";"sample";8;1;30,0;NaN;"us/op";"1, 2";
+                "a.Map.get:gc";"sample";8;1;0,0001;NaN;"B/op";"1, 2";
+                """, HEAD + """
+                a.Map.get,sample,8,5,"12,5","0,5",us/op,"1, 2"
+                a.Map.get:get·p0.99,sample,8,1,30,,us/op,"1, 2"
+                a.Map.get:gc,sample,8,1,1E-4,,B/op,"1, 2"
+                """, """
+                [info] # Threads: 8 threads, will synchronize iterations
+                [info] # Benchmark: a.Map.get
+                [info] Benchmark      (no)  (size)    Mode  Cnt   Score   Error  Units
+                [info] Map.get         N/A    1, 2  sample    5  12,500 ± 0,500  us/op
+                [info] Map.get:p0.99   N/A    1, 2  sample       30,000          us/op
+                [info] Map.get:·gc     N/A    1, 2  sample    5  ≈ 10⁻⁴           B/op
+                [success] Total time: 5 s
+                """})
+    void shouldReadTheSameScoresInEveryFormatAndEncoding(final String text) throws IOException {
+        for (final Charset encoding :
+                List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            for (final String saved : List.of(text, "\uFEFF" + text.replace("\n", "\r\n"))) {
+                assertThat(ScoreRow.of(List.of(read(saved, encoding))))
+                        .map(row -> row.name() + " " + row.first().value() + " "
+                                + row.first().error())
+                        .containsExactly(
+                                "Map.get{size=1, 2} sample, 8 threads 12.5 0.5",
+                                "Map.get{size=1, 2} sample, 8 threads: p99 30.0 NaN",
+                                "Map.get{size=1, 2} sample, 8 threads: gc 1.0E-4 NaN");
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepThreadCountsAndRepeatsApart() throws IOException {
+        final String then = HEAD
+                + "M.get,avgt,1,5,10,,ns/op\nM.get,avgt,8,5,50,,ns/op\nM.get,avgt,8,5,60,,ns/op\nM.get:gc,avgt,8,5,16,,B/op";
+
+        assertThat(report(then, then.replace("10", "80").replace("16", "32")))
+                .contains(
+                        "{@threads=1} avgt 10 ns/op 80 ns/op +700.0%",
+                        "{@threads=8} avgt 50",
+                        "avgt #2 60",
+                        "#2: gc 16 B/op 32 B/op +100.0%",
+                        "3 62.14 ns/op +100.0%");
+    }
+
+    @Test
+    void shouldConvertUnitsAndWarnOfOtherThreads() throws IOException {
+        assertThat(report(
+                        HEAD + "M.a,avgt,1,5,1,,us/op\nM.b,thrpt,1,5,2,,ops/ms",
+                        HEAD + "M.a,avgt,8,5,2000,,ns/op\nM.b,thrpt,1,5,1000,,ops/s"))
+                .contains("2 us/op +100.0%", "1 ops/ms -50.0%", "threads differ: M.a avgt, 1 against 8 threads");
+    }
+
+    @Test
+    void shouldReadWhatHdrHistogramWritesAndNameADamagedLine() throws IOException {
+        final ByteArrayOutputStream log = new ByteArrayOutputStream();
+        final ByteArrayOutputStream table = new ByteArrayOutputStream();
+        final HistogramLogWriter writer = new HistogramLogWriter(log);
+        final Histogram histogram = new Histogram(3);
+        histogram.recordValueWithCount(1000, 95);
+        histogram.recordValueWithCount(2000, 5);
+        writer.outputIntervalHistogram(0, 1, histogram);
+        writer.outputIntervalHistogram(1, 2, histogram);
+        final DoubleHistogram tagged = new DoubleHistogram(4);
+        tagged.recordValue(500);
+        tagged.setTag("read");
+        writer.outputIntervalHistogram(1, 2, tagged);
+        histogram.outputPercentileDistribution(new PrintStream(table, true, StandardCharsets.UTF_8), 1e6);
+        final String rows = table.toString(StandardCharsets.UTF_8);
+
+        assertThat(report(log.toString(StandardCharsets.UTF_8) + "2.0,1.0,0.1,HISTFAAA", rows, rows.replace('.', ',')))
+                .contains(
+                        "f0 200 0.001 0.001 0.002",
+                        "f0 read 1 0.0005",
+                        "f1 100 0.001 0.001 0.002",
+                        "f2 100 0.001 0.001 0.002",
+                        "lines=1, first=4");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldDrawChartsAndKeepNamesAsText(@TempDir final Path scratch) throws IOException {
+        final String text = HEAD
+                + "M.a,sample,1,5,1,,us/op,</script>\nM.a,sample,1,5,2,,us/op,8\nM.a:p0.50,sample,1,5,2,,us/op,8\nM.a:p0.99,sample,1,5,9,,us/op,8";
+
+        try (Browser browser =
+                Browser.open(ScorePage.write(ScoreComparison.of(List.of(read(text), read(text))), folder), scratch)) {
+            assertThat(browser.dom()).contains("data-charts=\"2\"", "size=&lt;/script&gt;");
+            PageCheck.check(browser);
+        }
+    }
+}
