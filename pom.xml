@@ -35,6 +35,7 @@
     <module>compare</module>
     <module>bench</module>
     <module>etcd</module>
+    <module>simulator</module>
     <module>testkit</module>
     <module>examples</module>
     <module>codecs</module>
@@ -167,6 +168,11 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-codecs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -605,6 +611,7 @@
                   <sourceDirectories>
                     <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                     <sourceDirectory>${project.build.testSourceDirectory}</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/src/fixtures/java</sourceDirectory>
                     <sourceDirectory>${shared.test.sources}</sourceDirectory>
                     <sourceDirectory>${quiet.test.sources}</sourceDirectory>
                   </sourceDirectories>

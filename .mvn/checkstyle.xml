@@ -29,7 +29,7 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="print"/>
-    <property name="files" value="[\\/]((bench|compare|examples)[\\/]src|io[\\/]balsa[\\/]kv|src[\\/]test)[\\/]"/>
+    <property name="files" value="[\\/]((bench|compare|examples|simulator)[\\/]src|io[\\/]balsa[\\/]kv|src[\\/]test)[\\/]"/>
   </module>
 
   <!-- A test waits for a condition, never for a time; the one that counts sleeps has some, of no length. -->
@@ -56,7 +56,7 @@
 
   <module name="SuppressionSingleFilter">
     <property name="checks" value="(MissingJavadoc.*|JavadocStyle|JavadocPackage)"/>
-    <property name="files" value="[\\/]src[\\/]test[\\/]"/>
+    <property name="files" value="[\\/]src[\\/](test|fixtures)[\\/]"/>
   </module>
   <!--
     In the simulator and in the subpackages that core does not export, a member is public only so that a neighbouring package can use it.

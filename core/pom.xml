@@ -56,12 +56,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Counts the copies in the code of a replay: io.balsa.counters. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- ArchUnit logs through SLF4J, which complains aloud when nobody listens. -->
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -157,6 +151,18 @@
           <execution>
             <id>shared-test-sources</id>
             <phase>generate-test-sources</phase>
+          </execution>
+          <!-- The simulated disk and other fixtures. The simulator depends on this module, so the tests cannot use its jar. -->
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.basedir}/../simulator/src/fixtures/java</source>
+              </sources>
+            </configuration>
           </execution>
           <execution>
             <id>sbe-sources</id>

@@ -180,11 +180,12 @@ build_store() {
   esac
 }
 
-# are_tests_stale MODULE: returns whether a source file of the module has changed since its tests were compiled.
+# are_tests_stale MODULE: returns whether a source file that the tests of the module need has changed since they were compiled.
 are_tests_stale() {
   local list=$BALSA_HOME/$1/target/test-classpath.txt newer
   [ -f "$list" ] || return 0
-  newer=$(find "$BALSA_HOME/pom.xml" "$BALSA_HOME/$1/pom.xml" "$BALSA_HOME/$1/src" -newer "$list" 2>/dev/null | head -n 1)
+  newer=$(find "$BALSA_HOME/pom.xml" "$BALSA_HOME"/{core,"$1"}/{pom.xml,src} "$BALSA_HOME/simulator/src/fixtures" \
+    -newer "$list" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
 
@@ -192,7 +193,7 @@ are_tests_stale() {
 # compiled with the tests, so that their help needs no build.
 print_help() {
   case ${2:-} in
-    --help | -h) exec cat "$BALSA_HOME/core/src/test/resources/help/$1.txt" ;;
+    --help | -h) exec cat "$BALSA_HOME"/*/src/*/resources/help/"$1.txt" ;;
   esac
 }
 

@@ -59,12 +59,13 @@ class ScriptsTest {
                 Files.copy(script, home.resolve("scripts").resolve(script.getFileName()));
             }
         }
-        for (final String module : List.of("compare", "core", "bench")) {
+        for (final String module : List.of("compare", "core", "simulator", "bench")) {
             Files.createDirectories(home.resolve(module).resolve("target"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), "");
         }
         Files.writeString(home.resolve("pom.xml"), "");
         Files.writeString(home.resolve("core/target/test-classpath.txt"), "classes of the tests");
+Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes of the tests");
         Files.write(home.resolve("core/target/balsa.jar"), WHOLE);
         Files.write(home.resolve("bench/target/benchmarks.jar"), WHOLE);
         return home;
@@ -94,7 +95,7 @@ class ScriptsTest {
         "backup, io.balsa.kv.BackupCommand",
         "bench, io.balsa.bench.Main",
         "counters, io.balsa.counters.CountersCommand",
-        "simulate, io.balsa.simulation.SimulateCommand",
+        "simulate, io.balsa.simulation.command.SimulateCommand",
         "explore, io.balsa.consensus.explorer.ExplorerCommand",
         "scenario, io.balsa.consensus.scenario.ScenarioMain"
     })
@@ -112,16 +113,18 @@ class ScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"counters", "simulate", "explore", "scenario"})
-    void shouldPrintHelpWithoutCompilingTheTests(final String script) throws IOException, InterruptedException {
+    @CsvSource({"counters, simulator/src/test", "simulate, simulator/src/main", "explore, core/src/test", "scenario, core/src/test"})
+    void shouldPrintHelpWithoutCompilingTheTests(final String script, final String sources) throws IOException, InterruptedException {
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/test-classpath.txt"));
-        final Path help = Files.createDirectories(home.resolve("core/src/test/resources/help"));
-        Files.writeString(help.resolve(script + ".txt"), ScriptProgram.help(script));
+Files.delete(home.resolve("simulator/target/test-classpath.txt"));
+        final Path help = Path.of(sources, "resources", "help", script + ".txt");
+Files.createDirectories(home.resolve(help).getParent());
+final String text = Files.readString(Files.copy(SCRIPTS.resolveSibling(help), home.resolve(help)));
 
         final Outcome outcome = run(home, script, "--help");
 
-        assertThat(outcome.output()).isEqualTo(ScriptProgram.help(script)).contains("scripts/" + script);
+        assertThat(outcome.output()).isEqualTo(text).contains("scripts/" + script);
         assertThat(outcome.exitCode()).isZero();
     }
 
@@ -151,6 +154,7 @@ class ScriptsTest {
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/balsa.jar"));
         Files.delete(home.resolve("core/target/test-classpath.txt"));
+Files.delete(home.resolve("simulator/target/test-classpath.txt"));
         program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || exit 130");
 
         final Outcome outcome = run(home, script);

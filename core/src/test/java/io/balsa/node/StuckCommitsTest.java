@@ -11,7 +11,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
-import io.balsa.simulation.QuietNodes;
+import io.balsa.testing.QuietNodes;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

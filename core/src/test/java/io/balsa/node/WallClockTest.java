@@ -2,7 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.simulation.QuietNodes;
+import io.balsa.testing.QuietNodes;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.balsa.testing;
 
+import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class Seeds {
             body.accept(seed);
         } catch (final AssertionError | RuntimeException failure) {
             throw new AssertionError(
-                    "failed: seed=" + seed + "; replay with: mvn -pl core test -Dtest=" + test.getSimpleName()
+                    "failed: seed=" + seed + "; replay with: mvn test -pl " + Path.of("").toAbsolutePath().getFileName() + " -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName()
                             + " -Dbalsa.thorough=true -Dbalsa.seed=" + seed + System.lineSeparator()
                             + failure.getMessage(),
                     failure);

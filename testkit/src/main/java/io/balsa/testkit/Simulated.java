@@ -1,6 +1,6 @@
 package io.balsa.testkit;
 
-import io.balsa.simulation.ServiceRun;
+import io.balsa.simulation.run.ServiceRun;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;

@@ -113,7 +113,7 @@ public final class ExplorerCommand {
         final Mutant mutant;
         try {
             mutant = new Mutant(
-                    core.resolve("src/test/mutations").resolve(mutation + ".patch"), core.resolve("src/main/java"));
+                    Mutant.patchOf(core, mutation), core.resolve("src/main/java"));
         } catch (final IllegalArgumentException e) {
             System.err.println("explore: " + e.getMessage() + "; see scripts/explore --help");
             return 2;

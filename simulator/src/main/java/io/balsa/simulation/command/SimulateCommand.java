@@ -1,0 +1,336 @@
+package io.balsa.simulation.command;
+
+import io.balsa.simulation.RunTrace;
+import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.fault.FaultPlan;
+import io.balsa.simulation.fault.RunResult;
+import io.balsa.simulation.process.ProcessRun;
+import io.balsa.simulation.run.FailureReport;
+import io.balsa.simulation.run.RunSpec;
+import io.balsa.simulation.run.Shrinker;
+import io.balsa.testing.ScriptProgram;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.agrona.IoUtil;
+import org.jspecify.annotations.Nullable;
+
+/** The command-line program of the simulator. */
+public final class SimulateCommand {
+    private static final long PROGRESS_NS = 5_000_000_000L;
+    private static final double MINUTE_NS = 60e9;
+    /** One process is stopped at a time, and the others must be a majority. */
+    private static final int LEAST_PROCESSES = 3;
+
+    private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
+
+    private final PrintStream out;
+    private final long beganNs = System.nanoTime();
+    private final List<FaultPlan> plans = new ArrayList<>(FaultPlan.all());
+    private long firstSeed = 1;
+    private long seedCount = Long.MAX_VALUE;
+    /** 0 if not given. */
+    private double minutes;
+
+    private double intensity = 1;
+    private int nodes;
+    private @Nullable List<Integer> faults;
+    private Path pages = Path.of(System.getProperty("balsa.home", "."), "target", "simulations");
+    private boolean traced;
+    private @Nullable ShowCases show;
+    private final Map<String, Violated> violated = new LinkedHashMap<>();
+    private final Watchdog watchdog = Watchdog.start(SimulateCommand::giveUp);
+    /** 0 to simulate the nodes. */
+    private long processSeconds;
+
+    private boolean goesOn;
+    private boolean afresh;
+    private boolean mutations;
+    private @Nullable String mutation;
+    private boolean oneSeed;
+    private long seeds;
+    private long runs;
+    private long simulatedNs;
+    private long messages;
+    private long toldNs = beganNs;
+
+    /** Number of violations of a property, and the first run with one. */
+    private record Violated(int count, RunSpec first) {
+        private Violated more() {
+            return new Violated(count + 1, first);
+        }
+    }
+
+    private SimulateCommand(final PrintStream out) {
+        this.out = out;
+    }
+
+    /** Runs the program. */
+    public static void main(final String[] arguments) throws Exception {
+        ScriptProgram.run("simulate", arguments, () -> run(arguments, System.out));
+    }
+
+    /** Returns the exit code. */
+    static int run(final String[] arguments, final PrintStream out) throws IOException, ReflectiveOperationException {
+        final SimulateCommand command = new SimulateCommand(out);
+        final String wrong = command.parse(arguments);
+        if (!wrong.isEmpty()) {
+            return refuse(wrong);
+        }
+        NODE_EVENTS.setLevel(Level.OFF);
+        if (command.processSeconds > 0) {
+            return command.runProcesses();
+        }
+        if (command.show != null) {
+            out.println(command.show.write(command.pages));
+            return 0;
+        }
+        final String unknown = command.unknownFault();
+        if (!unknown.isEmpty()) {
+            return refuse(unknown);
+        }
+        return command.mutations ? command.huntMutants() : command.simulate();
+    }
+
+    private static int refuse(final @Nullable String what) {
+        System.err.println("simulate: " + what + "; see scripts/simulate --help");
+        return 2;
+    }
+
+    private String parse(final String[] arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            final String option = arguments[i];
+            if (takeFlag(option)) {
+                continue;
+            }
+            if (++i == arguments.length) {
+                return "an option needs a value: option=" + option;
+            }
+            try {
+                if (!take(option, arguments[i])) {
+                    return "no such option: option=" + option;
+                }
+            } catch (final NumberFormatException e) {
+                return "not a number: option=" + option + ", value=" + arguments[i];
+            } catch (final IllegalArgumentException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+        try {
+            plans.replaceAll(plan -> plan.withIntensity(intensity));
+        } catch (final IllegalArgumentException e) {
+            return String.valueOf(e.getMessage());
+        }
+        if (mutations && intensity != 1) {
+            return "planted bugs are looked for in the plans as they are: --mutations takes no --intensity";
+        }
+        if (mutations && oneSeed) {
+            return "planted bugs are looked for from seed 1 on, so that the table tells how many it takes: --mutations"
+                    + " takes no --seed";
+        }
+        if (processSeconds > 0 && nodes > 0 && nodes < LEAST_PROCESSES) {
+            return "too few nodes for --processes, because one of them is stopped at a time: nodes=" + nodes + ", min="
+                    + LEAST_PROCESSES;
+        }
+        if (faults != null && (!oneSeed || plans.size() != 1)) {
+            return "which faults there are follows from seed and plan: --faults needs --seed and --plan";
+        }
+        return "";
+    }
+
+    private boolean takeFlag(final String option) {
+        switch (option) {
+            case "--mutations" -> mutations = true;
+            case "--go-on" -> goesOn = true;
+            case "--afresh" -> afresh = true;
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static long atLeastOne(final String option, final long value) {
+        if (value < 1) {
+            throw new IllegalArgumentException("out of range: option=" + option + ", value=" + value + ", min=1");
+        }
+        return value;
+    }
+
+    private boolean take(final String option, final String value) {
+        switch (option) {
+            case "--seed" -> {
+                firstSeed = Long.parseLong(value);
+                oneSeed = true;
+            }
+            case "--seeds" -> {
+                seedCount = atLeastOne(option, Long.parseLong(value));
+            }
+            case "--minutes" -> {
+                minutes = Double.parseDouble(value);
+                if (!(minutes > 0)) {
+                    throw new IllegalArgumentException("minutes out of range: minutes=" + value + ", above=0");
+                }
+            }
+            case "--plan" -> {
+                plans.clear();
+                plans.add(FaultPlan.of(value));
+            }
+            case "--intensity" -> intensity = Double.parseDouble(value);
+            case "--nodes" -> {
+                nodes = Integer.parseInt(value);
+                if (nodes < 1 || nodes > RunSpec.MOST_NODES) {
+                    throw new IllegalArgumentException(
+                            "nodes out of range: nodes=" + nodes + ", min=1, max=" + RunSpec.MOST_NODES);
+                }
+            }
+            case "--show" -> show = ShowCases.of(value);
+            case "--pages" -> {
+                pages = Path.of(value);
+                traced = true;
+            }
+            case "--processes" -> processSeconds = atLeastOne(option, Long.parseLong(value));
+            case "--faults" -> faults = RunSpec.parseFaults(value);
+            case "--mutation" -> {
+                mutation = value;
+                mutations = true;
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int simulate() throws IOException {
+        if (minutes == 0 && seedCount == Long.MAX_VALUE) {
+            if (oneSeed) {
+                seedCount = 1;
+            } else {
+                minutes = 1;
+            }
+        }
+        final double mostNs = minutes == 0 ? Double.MAX_VALUE : minutes * MINUTE_NS;
+        for (long i = 0; i < seedCount; i++) {
+            for (final FaultPlan plan : plans) {
+                if (System.nanoTime() - beganNs > mostNs) {
+                    return sumUp();
+                }
+                if (!holds(spec(firstSeed + i, plan)) && !goesOn) {
+                    return 1;
+                }
+            }
+            seeds++;
+        }
+        return sumUp();
+    }
+
+    private int sumUp() {
+        tell("done");
+        violated.forEach((property, found) -> out.printf(
+                "VIOLATED  %d times: %s; first by %s%n",
+                found.count(), property, found.first().replay()));
+        return violated.isEmpty() ? 0 : 1;
+    }
+
+    private int runProcesses() throws IOException {
+        final Path folder = Files.createDirectories(pages).toRealPath().resolve("processes");
+        IoUtil.delete(folder.toFile(), true);
+        Files.createDirectories(folder);
+        try {
+            final long answered = new ProcessRun(firstSeed, nodes > 0 ? nodes : LEAST_PROCESSES, folder)
+                    .run(Duration.ofSeconds(processSeconds));
+            out.println("done: seconds=" + processSeconds + " answered=" + answered + " history="
+                    + folder.resolve(ProcessRun.HISTORY));
+            return 0;
+        } catch (final SimViolation violation) {
+            out.println("VIOLATED  " + violation.getMessage());
+            out.println("files     " + folder);
+            return 1;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return 1;
+        }
+    }
+
+    private static void giveUp(final String hang) {
+        System.out.print(hang);
+        System.out.flush();
+        Runtime.getRuntime().halt(1);
+    }
+
+    private String unknownFault() {
+        if (faults != null) {
+            try {
+                spec(firstSeed, plans.get(0)).faults();
+            } catch (final IllegalArgumentException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+        return "";
+    }
+
+    private RunSpec spec(final long seed, final FaultPlan plan) {
+        final RunSpec whole = RunSpec.of(seed, plan, nodes > 0 ? nodes : plan.nodesOf(seed));
+        return faults == null ? whole : whole.with(faults);
+    }
+
+    private boolean holds(final RunSpec spec) throws IOException {
+        watchdog.begin(spec::replay, Watchdog.RUN_LOOKS);
+        final RunResult result = spec.run(RunTrace.NONE);
+        watchdog.end();
+        runs++;
+        simulatedNs += result.simulatedNs();
+        messages += result.messages();
+        if (System.nanoTime() - toldNs > PROGRESS_NS) {
+            toldNs = System.nanoTime();
+            tell("seed=" + spec.seed() + " plan=" + spec.plan().name());
+        }
+        final SimViolation violation = result.violation();
+        if (violation == null) {
+            if (traced && oneSeed) {
+                out.println(RunFiles.writeAll(pages, spec));
+            }
+            return true;
+        }
+        final Violated before = violated.get(violation.property());
+        violated.put(violation.property(), before == null ? new Violated(1, spec) : before.more());
+        if (before == null) {
+            explain(spec, violation);
+        }
+        return false;
+    }
+
+    private void explain(final RunSpec spec, final SimViolation violation) throws IOException {
+        watchdog.begin(() -> "while it is shrunk: " + spec.replay(), Watchdog.SHRINK_LOOKS);
+        final RunSpec small = Shrinker.shrink(spec, violation.property());
+        out.print(FailureReport.of(spec, violation, small));
+        out.println("page      " + RunFiles.writeAll(pages, small));
+        watchdog.end();
+    }
+
+    private void tell(final String where) {
+        final double seconds = (System.nanoTime() - beganNs) / 1e9;
+        out.printf(
+                "%s: seeds=%d seeds/s=%.1f runs=%d runs/s=%.1f simulated-s/s=%.0f messages/s=%.0f%n",
+                where, seeds, seeds / seconds, runs, runs / seconds, simulatedNs / 1e9 / seconds, messages / seconds);
+    }
+
+    private int huntMutants() throws IOException, ReflectiveOperationException {
+        final long most = seedCount == Long.MAX_VALUE ? MutantHunt.MOST_RUNS : seedCount * plans.size();
+        try {
+            final Path core = Path.of(System.getProperty("balsa.core", "core"));
+            return new MutantHunt(core, out, plans, nodes, most, afresh, watchdog).run(mutation) ? 0 : 1;
+        } catch (final IllegalArgumentException e) {
+            return refuse(e.getMessage());
+        }
+    }
+}

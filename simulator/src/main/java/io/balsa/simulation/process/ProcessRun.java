@@ -1,0 +1,190 @@
+package io.balsa.simulation.process;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.node.Member;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.liveness.LivenessChecker;
+import io.balsa.simulation.safety.Checkers;
+import io.balsa.simulation.safety.HistoryFile;
+import io.balsa.simulation.safety.LinearizabilityChecker;
+import io.balsa.simulation.safety.Operation;
+import io.balsa.simulation.safety.Operation.Kind;
+import io.balsa.testing.Ports;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/**
+ * Tests without simulation. The nodes are processes on this machine, with their own threads, files and sockets. They are killed, paused,
+ * cut off and restarted at random, with other settings after each start. Meanwhile, threads use {@link BalsaClient}, and other clients
+ * misbehave. The results of the threads are checked as in a simulated run.
+ *
+ * <p>This can find races, which a simulation with one thread cannot. A failure may not be repeatable.
+ *
+ * <p>Threading: one thread.
+ */
+public final class ProcessRun {
+    /** Number of registers: few enough that callers use the same ones, and enough that the history can be checked. */
+    static final int REGISTERS = 16;
+
+    /** Name of the file with the history of the clients, see {@link HistoryFile}. */
+    public static final String HISTORY = "history.edn";
+
+    private static final int CLIENTS = 2;
+    private static final int CALLERS_OF_A_CLIENT = 4;
+    private static final int LONGEST_PAUSE_MS = 1_500;
+    private static final long ANSWER_SECONDS = 60;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    /** What can happen to a node. */
+    private enum Strike {
+        KILL,
+        PAUSE,
+        CUT,
+        RESTART
+    }
+
+    private final SimRandom random;
+    private final Path folder;
+    private final List<Member> members = new ArrayList<>();
+    private final List<MemberProcess> nodes = new ArrayList<>();
+
+    /**
+     * Prepares a run.
+     *
+     * @param seed determines the affected nodes and the durations; the results differ each time
+     * @param nodeCount number of nodes, at least 3
+     * @param folder folder for the files of the nodes, and for the history of the clients
+     */
+    public ProcessRun(final long seed, final int nodeCount, final Path folder) {
+        random = SimRandom.of(seed, "processes", 0);
+        this.folder = folder;
+        for (int nodeId = 1; nodeId <= nodeCount; nodeId++) {
+            members.add(new Member(nodeId, "127.0.0.1", Ports.free(), Ports.free()));
+        }
+    }
+
+    /**
+     * Runs for the given time, and then until all callers have their answers.
+     *
+     * @return number of answered operations
+     * @throws SimViolation if a property is violated
+     */
+    public long run(final Duration time) throws IOException, InterruptedException {
+        final List<BalsaClient> clients = new ArrayList<>();
+        try (NodeLinks links = new NodeLinks(members);
+                RudeClient rude = new RudeClient(random)) {
+            for (final Member member : members) {
+                final String known = links.membersFor(member.nodeId());
+                nodes.add(new MemberProcess(
+                        member.nodeId(), known, folder, SimRandom.of(random.nextLong(), "settings", 0)));
+            }
+            for (final MemberProcess node : nodes) {
+                node.start();
+            }
+            final List<ThreadCaller> callers = startCallers(clients);
+            final long endNs = System.nanoTime() + time.toNanos();
+            while (System.nanoTime() - endNs < 0) {
+                final int struck = random.below(nodes.size());
+                nodes.get(struck).requireRunningFor(random.below(LONGEST_PAUSE_MS));
+                final Member visited = members.get(random.below(nodes.size()));
+                rude.connect(new InetSocketAddress(visited.host(), visited.clientPort()));
+                strike(struck, links);
+            }
+            end(callers);
+            clients.forEach(BalsaClient::close);
+            for (final MemberProcess node : nodes) {
+                node.close();
+            }
+            return judge(callers);
+        } finally {
+            nodes.forEach(MemberProcess::discard);
+            clients.forEach(BalsaClient::close);
+        }
+    }
+
+    private List<ThreadCaller> startCallers(final List<BalsaClient> clients) {
+        final String addresses = members.stream().map(Member::clientAddress).collect(Collectors.joining(","));
+        final AtomicLong operationIds = new AtomicLong();
+        final List<ThreadCaller> callers = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            final BalsaClient client = BalsaClient.open(ClientConfig.builder()
+                    .members(addresses)
+                    .requestTimeout(REQUEST_TIMEOUT)
+                    .build());
+            clients.add(client);
+            for (int j = 0; j < CALLERS_OF_A_CLIENT; j++) {
+                final int number = callers.size() + 1;
+                callers.add(new ThreadCaller(
+                        number, client, operationIds, SimRandom.of(random.nextLong(), "caller", number)));
+            }
+        }
+        callers.forEach(Thread::start);
+        return callers;
+    }
+
+    /** Only one node at a time is affected, so that the others can continue. */
+    private void strike(final int struck, final NodeLinks links) throws IOException, InterruptedException {
+        final MemberProcess node = nodes.get(struck);
+        final Strike strike = Strike.values()[random.below(Strike.values().length)];
+        switch (strike) {
+            case KILL -> node.kill();
+            case PAUSE -> node.pause(true);
+            case CUT -> links.cut(struck + 1);
+            case RESTART -> node.close();
+        }
+        nodes.get((struck + 1) % nodes.size()).requireRunningFor(random.below(LONGEST_PAUSE_MS));
+        switch (strike) {
+            case KILL, RESTART -> node.start();
+            case PAUSE -> node.pause(false);
+            case CUT -> links.cut(0);
+        }
+    }
+
+    private static void end(final List<ThreadCaller> callers) throws InterruptedException {
+        callers.forEach(ThreadCaller::end);
+        for (final ThreadCaller caller : callers) {
+            caller.join(TimeUnit.SECONDS.toMillis(ANSWER_SECONDS));
+            SimViolation.require(
+                    !caller.isAlive(),
+                    LivenessChecker.PROPERTY,
+                    "%s is not answered within %d s, though all nodes run",
+                    caller.getName(),
+                    ANSWER_SECONDS);
+        }
+    }
+
+    private long judge(final List<ThreadCaller> callers) throws IOException {
+        final Checkers checkers = new Checkers(nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            final int nodeId = i + 1;
+            nodes.get(i).applied().forEach(command -> {
+                checkers.stateMachineSafety().onApplied(nodeId, command.index(), command.hash());
+                checkers.exactlyOnce().onApplied(nodeId, command.operationId(), command.index());
+            });
+        }
+        final List<Operation> operations = callers.stream()
+                .flatMap(caller -> caller.operations().stream())
+                .sorted(Comparator.comparingLong(Operation::invokedNs))
+                .toList();
+        HistoryFile.write(folder.resolve(HISTORY), operations);
+        for (final Operation operation : operations) {
+            if (operation.kind() != Kind.READ && operation.isRefused()) {
+                checkers.exactlyOnce().onRefused(operation.clientId(), operation.id());
+            } else if (operation.kind() != Kind.READ && operation.isAnswered()) {
+                checkers.exactlyOnce().onAcknowledged(operation.clientId(), operation.id());
+            }
+        }
+        LinearizabilityChecker.check(operations);
+        return operations.stream().filter(Operation::isAnswered).count();
+    }
+}

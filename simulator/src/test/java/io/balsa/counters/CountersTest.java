@@ -1,0 +1,41 @@
+package io.balsa.counters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.testing.QuietNodes;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that requests cost exactly what {@code results/counters.txt} says. So each change of the cost is reviewed. */
+@ExtendWith(QuietNodes.class)
+class CountersTest {
+    private static final CounterRun RUN = new CounterRun();
+
+    static List<String> scenarios() {
+        return Scenario.all().stream().map(Scenario::name).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void shouldHaveTheCostsInTheFile(final String name) throws IOException {
+        final CounterTable now = new CounterTable();
+
+        now.put(name, RUN.count(Scenario.of(name)));
+
+        final List<String> differences =
+                CounterTable.read(CounterTable.file()).of(name).differences(now);
+        assertThat(differences)
+                .withFailMessage(() -> String.join("\n", differences)
+                        + "\nif the change is intended, run scripts/counters --accept and explain it in the commit")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldHaveTheScenariosInTheFile() throws IOException {
+        assertThat(CounterTable.read(CounterTable.file()).scenarios()).containsExactlyElementsOf(scenarios());
+    }
+}
