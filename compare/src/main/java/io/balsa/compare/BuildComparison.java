@@ -21,6 +21,7 @@ import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.JmhBenchmark;
+import io.balsa.compare.fork.JvmChoice;
 import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.report.FlameLinks;
@@ -53,6 +54,8 @@ public final class BuildComparison {
     private final double minutes;
     private final Question question;
     private final List<String> jvmArguments;
+    private JvmChoice oldJvm = JvmChoice.SAME;
+    private JvmChoice newJvm = JvmChoice.SAME;
     private boolean resumes;
     private boolean explains;
     private Path root = Path.of("");
@@ -88,6 +91,13 @@ public final class BuildComparison {
     /** Sets whether to draw differential flame graphs of the benchmarks that became worse. */
     public BuildComparison explaining(final boolean wanted) {
         explains = wanted;
+        return this;
+    }
+
+    /** Sets the JVM of each build. */
+    public BuildComparison on(final JvmChoice then, final JvmChoice now) {
+        oldJvm = then;
+        newJvm = now;
         return this;
     }
 
@@ -186,7 +196,9 @@ public final class BuildComparison {
         final SideBySide.Found found = new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
                 .resuming(resumes)
                 .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
+        // The history would blame a commit for the difference between two JVMs.
         if (found.record().problems().isEmpty()
+                && oldJvm.equals(newJvm)
                 && !(pair.armA().dirty() && pair.armB().dirty())) {
             try {
                 new HistoryRecorder(root, place.folder()).addComparison(found.directory(), found.record());
@@ -207,12 +219,17 @@ public final class BuildComparison {
             ForkHelpers.write(helpers);
             FileTree.deleteOnExit(scratch);
             final Environment environment = EnvironmentReader.read(root, place.folder(), List.of());
-            final Arm armA = then.arm("A", jvmArguments);
-            final Arm armB = now.arm("B", jvmArguments);
+            final Arm armA = oldJvm.applyTo(then.arm("A", jvmArguments));
+            final Arm armB = newJvm.applyTo(now.arm("B", jvmArguments));
             final ForkRunner runner = new ForkRunner(helpers, scratch);
             final List<String> remarks = new ArrayList<>();
             final List<ForkPlan> benchmarks =
                     common(choose(runner.benchmarks(armB), wanted), runner.benchmarks(armA), then.label(), remarks);
+            for (final String one : wanted.isEmpty() ? List.of("") : wanted) {
+                new BenchmarkChoice(runner.benchmarks(armA))
+                        .missingIn(runner.benchmarks(armB), one)
+                        .forEach(name -> remarks.add("not compared, because only the older build has it: " + name));
+            }
             return work.on(new Pair(new Suite(place.folder(), helpers, environment), armA, armB, benchmarks, remarks));
         } finally {
             Files.deleteIfExists(helpers);
@@ -256,7 +273,7 @@ public final class BuildComparison {
     }
 
     private static boolean runs(final JmhBenchmark benchmark, final ForkPlan plan) {
-        return ("." + benchmark.name()).endsWith("." + plan.benchmark())
+        return benchmark.isCalled(plan.benchmark())
                 && benchmark.parameters().keySet().equals(plan.parameters().keySet());
     }
 
@@ -269,6 +286,9 @@ public final class BuildComparison {
         settings.put("compare.iteration.ms", Integer.toString(effort.iterationMs()));
         settings.put("compare.minutes", Double.toString(minutes));
         settings.put("compare.margin", Percent.unsigned(question.margin()));
+        if (!oldJvm.equals(JvmChoice.SAME) || !newJvm.equals(JvmChoice.SAME)) {
+            settings.put("compare.jvms", "old" + oldJvm.suffix() + ", new" + newJvm.suffix());
+        }
         return new ComparisonPlan(benchmarks, SECONDS_PER_MINUTE * minutes, question, settings);
     }
 }

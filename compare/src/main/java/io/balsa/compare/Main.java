@@ -10,6 +10,7 @@ import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.fork.ForkEffort;
+import io.balsa.compare.fork.JvmChoice;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.scores.ResultFile;
 import io.balsa.compare.scores.ScoreComparison;
@@ -105,7 +106,7 @@ public final class Main implements Callable<Integer> {
             names = "--warmup-iterations",
             paramLabel = "N",
             defaultValue = "14",
-            description = "Unmeasured iterations in each fork. Default: ${DEFAULT-VALUE}.")
+            description = "Minimum number of unmeasured iterations in each fork. Default: ${DEFAULT-VALUE}.")
     private int warmupIterations;
 
     @Option(
@@ -155,6 +156,18 @@ public final class Main implements Callable<Integer> {
             defaultValue = "5",
             description = "For flame: sampling time of each fork. Default: ${DEFAULT-VALUE}.")
     private double seconds;
+
+    @Option(names = "--old-jdk", paramLabel = "DIR", description = "The JDK of the old build. Default: this one.")
+    private @Nullable Path oldJdk;
+
+    @Option(names = "--old-jvm-arg", paramLabel = "FLAG", description = "A JVM flag for the old build. Repeatable.")
+    private List<String> oldFlags = new ArrayList<>();
+
+    @Option(names = "--new-jdk", paramLabel = "DIR", description = "The JDK of the new build. Default: this one.")
+    private @Nullable Path newJdk;
+
+    @Option(names = "--new-jvm-arg", paramLabel = "FLAG", description = "A JVM flag for the new build. Repeatable.")
+    private List<String> newFlags = new ArrayList<>();
 
     private Main() {}
 
@@ -325,6 +338,7 @@ public final class Main implements Callable<Integer> {
                         Question.ofPercent(margin),
                         Suite.jvmArguments())
                 .resuming(resumes)
+                .on(new JvmChoice(oldJdk, oldFlags), new JvmChoice(newJdk, newFlags))
                 .explaining(explains);
     }
 

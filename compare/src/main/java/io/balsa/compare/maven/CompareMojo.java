@@ -3,8 +3,10 @@ package io.balsa.compare.maven;
 import io.balsa.compare.build.Build;
 import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.build.ProjectBuilder;
+import io.balsa.compare.fork.JvmChoice;
 import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -34,6 +36,22 @@ public final class CompareMojo extends ProjectMojo {
     @Parameter(property = "versus.flames", defaultValue = "false")
     private boolean flames;
 
+    /** Folder of the JDK that runs the old build. Default: Maven's JDK. */
+    @Parameter(property = "versus.oldJdk")
+    private @Nullable String oldJdk;
+
+    /** JVM flags of the old build, separated by spaces. */
+    @Parameter(property = "versus.oldJvmArgs")
+    private @Nullable String oldJvmArgs;
+
+    /** Folder of the JDK that runs the new build. Default: Maven's JDK. */
+    @Parameter(property = "versus.newJdk")
+    private @Nullable String newJdk;
+
+    /** JVM flags of the new build, separated by spaces. */
+    @Parameter(property = "versus.newJvmArgs")
+    private @Nullable String newJvmArgs;
+
     @Override
     void run() throws IOException, InterruptedException, MojoFailureException {
         if (base == null && baseline == null && save == null) {
@@ -51,7 +69,17 @@ public final class CompareMojo extends ProjectMojo {
         }
     }
 
+    private static JvmChoice jvm(final @Nullable String jdk, final @Nullable String flags) {
+        return new JvmChoice(
+                jdk == null ? null : Path.of(jdk),
+                flags == null || flags.isBlank()
+                        ? List.of()
+                        : List.of(flags.strip().split("\\s+", -1)));
+    }
+
     private Standing compare() throws IOException, InterruptedException {
+        final JvmChoice oldJvm = jvm(oldJdk, oldJvmArgs);
+        final JvmChoice newJvm = jvm(newJdk, newJvmArgs);
         final BuildStore store = place().builds();
         final Build then = earlier(store);
         final ProjectBuilder builder = builder();
@@ -61,7 +89,11 @@ public final class CompareMojo extends ProjectMojo {
             final Build now = builder.here(name);
             final Standing standing = other == null
                     ? Standing.PASS
-                    : comparison().explaining(flames).resuming(resume).compare(other, now, wanted());
+                    : comparison()
+                            .explaining(flames)
+                            .resuming(resume)
+                            .on(oldJvm, newJvm)
+                            .compare(other, now, wanted());
             if (save != null) {
                 store.keep(save, List.of(now.jar()), save, now.commit(), now.dirty());
                 getLog().info("kept as " + save + "; compare with it: -Dbaseline=" + save);
