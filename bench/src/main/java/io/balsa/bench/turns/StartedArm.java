@@ -19,7 +19,6 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.node.StageSample;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +81,10 @@ public final class StartedArm {
         final ProcessUse useBefore = cluster.use();
         final Optional<ProcessorTime> machineBefore = ProcessorTime.read();
         final long fromNs = System.nanoTime() + Math.round(load.warmupSeconds() * 1e9);
-        final SentLoad sent = send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        final SentLoad sent = client.send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        if (sent.failure() != null) {
+            throw new IllegalStateException(load.name() + ": " + sent.failure());
+        }
         final Optional<ProcessorTime> machine = ProcessorTime.read();
         final ProcessUse use = cluster.use().since(useBefore);
         final ClusterUsage used = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
@@ -93,14 +95,6 @@ public final class StartedArm {
         final Turn turn = new Turn(load, sent, used, use.compilerNs(), disturbance, fromNs);
         onMeasured.accept(turn);
         return turn;
-    }
-
-    SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
-        final SentLoad sent = client.send(load, hlog);
-        if (sent.failure() != null) {
-            throw new IllegalStateException(load.name() + ": " + sent.failure());
-        }
-        return sent;
     }
 
     /**
