@@ -24,28 +24,44 @@ final class TopologyOptions {
 
     private final Map<BenchSetting, String> given = new EnumMap<>(BenchSetting.class);
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes, 1 to 9. Default: 3, or one on each of several --hosts.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of nodes, 1 to 9. Default: 3, or one on each of several --hosts.")
     void nodes(final int count) {
         given.put(BenchSetting.CLUSTER_NODES, Integer.toString(count));
     }
 
-    @Option(names = "--delay", paramLabel = "TIME", description = "Delay each message between two nodes, as in 20ms or 500us. A round trip grows by twice this time.")
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            description =
+                    "Delay each message between two nodes, as in 20ms or 500us. A round trip grows by twice this time.")
     void delay(final String time) {
         given.put(BenchSetting.CLUSTER_DELAY_MS, millis("--delay", time));
     }
 
-    @Option(names = "--slow-follower", paramLabel = "TIME", description = "Delay each message to and from one follower by this further time.")
+    @Option(
+            names = "--slow-follower",
+            paramLabel = "TIME",
+            description = "Delay each message to and from one follower by this further time.")
     void slowFollower(final String time) {
         given.put(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS, millis("--slow-follower", time));
     }
 
-    @Option(names = "--hosts", paramLabel = "HOST,...", description = "Run the nodes on these machines, through ssh. Write HOST=ADDRESS if a node should listen on"
-            + " another address than the one that ssh reaches.")
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOST,...",
+            description = "Run the nodes on these machines, through ssh. Write HOST=ADDRESS if a node should listen on"
+                    + " another address than the one that ssh reaches.")
     void hosts(final String hosts) {
         given.put(BenchSetting.HOSTS_NODES, hosts);
     }
 
-    @Option(names = "--load-hosts", paramLabel = "HOST,...", description = "Send the load from these machines, in equal parts. Default: from this machine.")
+    @Option(
+            names = "--load-hosts",
+            paramLabel = "HOST,...",
+            description = "Send the load from these machines, in equal parts. Default: from this machine.")
     void loadHosts(final String hosts) {
         given.put(BenchSetting.HOSTS_LOAD, hosts);
     }
@@ -55,7 +71,11 @@ final class TopologyOptions {
         given.put(BenchSetting.HOSTS_JAVA, path);
     }
 
-    @Option(names = "--hosts-dir", paramLabel = "DIR", description = "Directory for jars and data on the hosts. Default: .cache/balsa-bench in the home directory.")
+    @Option(
+            names = "--hosts-dir",
+            paramLabel = "DIR",
+            description =
+                    "Directory for jars and data on the hosts. Default: .cache/balsa-bench in the home directory.")
     void directory(final String path) {
         given.put(BenchSetting.HOSTS_DIR, path);
     }
@@ -68,7 +88,8 @@ final class TopologyOptions {
     private String millis(final String option, final String time) {
         final Matcher parts = TIME.matcher(time);
         if (!parts.matches()) {
-            throw new ParameterException(spec.commandLine(), "not a time: " + option + "=" + time + "; write 500us, 20ms or 0.1s");
+            throw new ParameterException(
+                    spec.commandLine(), "not a time: " + option + "=" + time + "; write 500us, 20ms or 0.1s");
         }
         final int exponent = Map.of("us", -3, "s", 3).getOrDefault(parts.group(2), 0);
         return new BigDecimal(parts.group(1)).movePointRight(exponent).toPlainString();
@@ -77,7 +98,8 @@ final class TopologyOptions {
     /** Rejects these options, if any was given. The argument ends the sentence, as in "need --load". */
     void reject(final String reason) {
         if (!given.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--nodes, --delay, --slow-follower and the options for hosts " + reason);
+            throw new ParameterException(
+                    spec.commandLine(), "--nodes, --delay, --slow-follower and the options for hosts " + reason);
         }
     }
 
@@ -93,8 +115,10 @@ final class TopologyOptions {
                 settings = settings.with(option.getKey(), option.getValue());
             }
             final Topology topology = Topology.of(settings);
-            if (!topology.equals(Topology.DEFAULT) && !settings.text(BenchSetting.CLUSTER_FORM).equals(ClusterForm.PROCESSES.word())) {
-                throw new IllegalArgumentException("this topology needs cluster.form=processes: " + topology.describe());
+            if (!topology.equals(Topology.DEFAULT)
+                    && !settings.text(BenchSetting.CLUSTER_FORM).equals(ClusterForm.PROCESSES.word())) {
+                throw new IllegalArgumentException(
+                        "this topology needs cluster.form=processes: " + topology.describe());
             }
             return new Profile(profile.name(), settings, topology.applyTo(profile.nodes()));
         } catch (final IllegalArgumentException e) {

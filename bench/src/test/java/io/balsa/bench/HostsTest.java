@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class HostsTest {
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String DIRECTORY = "it's a $dir; *";
     private static final String ENDLESS = "closed.seconds=200";
 
@@ -58,7 +59,8 @@ class HostsTest {
         bench.destroyForcibly();
         try {
             for (final int host : List.of(1, 2)) {
-                assertThat(hosts.jvms(host)).allSatisfy(jvm -> assertThat(jvm.onExit()).succeedsWithin(Duration.ofMinutes(1)));
+                assertThat(hosts.jvms(host))
+                        .allSatisfy(jvm -> assertThat(jvm.onExit()).succeedsWithin(Duration.ofMinutes(1)));
             }
         } finally {
             hosts.plug(2, true);
@@ -67,10 +69,13 @@ class HostsTest {
 
     @Test
     void shouldBringBackLatenciesStagesAndLogs() throws Exception {
-        start("failover.kills=1\nopen.rates=401", "run --hosts h1,h2 --nodes 3 --load-hosts h1,h2 --delay 2ms --slow-follower 9ms");
+        start(
+                "failover.kills=1\nopen.rates=401",
+                "run --hosts h1,h2 --nodes 3 --load-hosts h1,h2 --delay 2ms --slow-follower 9ms");
 
         assertThat(finish(0)).contains("3 nodes on h1, h2, 2 ms apart");
-        final RunDirectory files = RunDirectory.open(home.resolve("results/runs/latest").toRealPath());
+        final RunDirectory files =
+                RunDirectory.open(home.resolve("results/runs/latest").toRealPath());
         final RunRecord run = files.readRun();
         assertThat(run.loads()).hasSize(2).allSatisfy(load -> {
             final Histogram raw = HistogramLog.sum(files.readHistograms(load.hlog(), load.name()));
@@ -81,7 +86,9 @@ class HostsTest {
         });
         assertThat(run.loads().get(1).numbers().commandsPerSecond()).isCloseTo(401, within(10.0));
         assertThat(files.path().resolve("stages.json")).content().contains("open-401");
-        assertThat(run.failovers()).singleElement().satisfies(kill -> assertThat(List.of(kill.killedNodeId(), kill.newLeaderId())).containsExactlyInAnyOrder(1, 2));
+        assertThat(run.failovers()).singleElement().satisfies(kill -> assertThat(
+                        List.of(kill.killedNodeId(), kill.newLeaderId()))
+                .containsExactlyInAnyOrder(1, 2));
         assertThat(files.nodes().resolve("node-2.log")).content().contains("node 2 serves: clients=10.0.0.2:");
         assertThat(hosts.home(2).resolve(DIRECTORY).toFile().list()).containsExactly("balsa-jars");
     }
@@ -120,7 +127,9 @@ class HostsTest {
         start(ENDLESS, "run --hosts h2 --nodes 1");
         awaitLoad(2);
 
-        hosts.jvms(2).stream().filter(jvm -> jvm.children().findAny().isPresent()).forEach(ProcessHandle::destroyForcibly);
+        hosts.jvms(2).stream()
+                .filter(jvm -> jvm.children().findAny().isPresent())
+                .forEach(ProcessHandle::destroyForcibly);
 
         assertThat(finish(Main.EXIT_INVALID)).contains("a host has failed: host=h2, cause=the connection ended");
     }
@@ -157,7 +166,11 @@ class HostsTest {
             %s
             """.formatted(JAVA, settings));
         final List<String> command = new ArrayList<>(hosts.onController());
-        command.addAll(List.of(JAVA, "-XX:TieredStopAtLevel=1", "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-Dbalsa.home=" + home));
+        command.addAll(List.of(
+                JAVA,
+                "-XX:TieredStopAtLevel=1",
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-Dbalsa.home=" + home));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments.split(" ", -1)));
         command.addAll(List.of("--ssh-config", hosts.config().toString(), "--hosts-dir", DIRECTORY));
@@ -165,7 +178,11 @@ class HostsTest {
     }
 
     private void awaitLoad(final int jvms) {
-        assertThat(bench.inputReader(UTF_8).lines().peek(System.out::println).anyMatch(line -> line.contains("closed loop, 3"))).isTrue();
+        assertThat(bench.inputReader(UTF_8)
+                        .lines()
+                        .peek(System.out::println)
+                        .anyMatch(line -> line.contains("closed loop, 3")))
+                .isTrue();
         assertThat(hosts.jvms(2)).hasSize(jvms);
     }
 

@@ -39,16 +39,32 @@ final class SshHosts implements AutoCloseable {
                 .filter(Files::isExecutable)
                 .findFirst();
         assumeTrue(sshd.isPresent(), "needs sshd");
-        assumeTrue(shell("ssh -V; \"$1\" -? 2>&1 | grep -q OpenSSH; " + ISOLATED + " sh -c 'ip link add type veth && ip link add type bridge'", sshd.get().toString()).onExit().join().exitValue() == 0, "needs root, a working sshd, ssh, ip and namespaces");
+        assumeTrue(
+                shell(
+                                        "ssh -V; \"$1\" -? 2>&1 | grep -q OpenSSH; " + ISOLATED
+                                                + " sh -c 'ip link add type veth && ip link add type bridge'",
+                                        sshd.get().toString())
+                                .onExit()
+                                .join()
+                                .exitValue()
+                        == 0,
+                "needs root, a working sshd, ssh, ip and namespaces");
         run("ssh-keygen -q -t ed25519 -N '' -f key; echo \"10.0.0.* $(cat key.pub)\" >known");
         hold(shell("exec unshare --net sh -c 'echo ready; exec cat'"));
         ip(0, "link set lo up", "link add hub type bridge", "addr add 10.0.0.100/24 dev hub", "link set hub up");
         final StringBuilder config = new StringBuilder("Host stranger\nHostName 10.0.0.1\nHostKeyAlias stranger\n");
         for (int host = 1; host <= count; host++) {
             Files.createDirectory(home(host));
-            run("cp key key.pub \"$1\" \"$2\"; cp \"${1%/*}\"/../lib/openssh/sshd-* \"$2\" || true", sshd.get().toString(), "h" + host);
-            hold(shell("cd h" + host + "; exec " + ISOLATED + " --monotonic " + host * 1_000 + " bash -ec \"$1\"", BOOT));
-            ip(0, "link add h" + host + " type veth peer name eth0 netns " + holders.get(host).pid(), "link set h" + host + " master hub up");
+            run(
+                    "cp key key.pub \"$1\" \"$2\"; cp \"${1%/*}\"/../lib/openssh/sshd-* \"$2\" || true",
+                    sshd.get().toString(), "h" + host);
+            hold(shell(
+                    "cd h" + host + "; exec " + ISOLATED + " --monotonic " + host * 1_000 + " bash -ec \"$1\"", BOOT));
+            ip(
+                    0,
+                    "link add h" + host + " type veth peer name eth0 netns "
+                            + holders.get(host).pid(),
+                    "link set h" + host + " master hub up");
             ip(host, "addr add 10.0.0." + host + "/24 dev eth0", "link set eth0 up");
             config.append("Host h" + host + "\nHostName 10.0.0." + host + "\n");
         }
@@ -74,12 +90,16 @@ final class SshHosts implements AutoCloseable {
 
     /** Returns the words that run a command in the controller's network. */
     List<String> onController() {
-        return List.of("nsenter", "--net", "--target", Long.toString(holders.get(0).pid()));
+        return List.of(
+                "nsenter", "--net", "--target", Long.toString(holders.get(0).pid()));
     }
 
     /** Returns the running JVMs of a host. */
     List<ProcessHandle> jvms(final int host) {
-        return holders.get(host).descendants().filter(process -> process.info().command().orElse("").endsWith("/java")).toList();
+        return holders.get(host)
+                .descendants()
+                .filter(process -> process.info().command().orElse("").endsWith("/java"))
+                .toList();
     }
 
     void plug(final int host, final boolean isPlugged) throws IOException {
@@ -100,11 +120,14 @@ final class SshHosts implements AutoCloseable {
     private void run(final String script, final String... arguments) throws IOException {
         final Process process = shell(script, arguments);
         final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.onExit().join().exitValue()).as("%s: %s", script, output).isZero();
+        assertThat(process.onExit().join().exitValue())
+                .as("%s: %s", script, output)
+                .isZero();
     }
 
     private Process shell(final String script, final String... arguments) throws IOException {
-        return new ProcessBuilder(Stream.concat(Stream.of("sh", "-ec", script, "sh"), Stream.of(arguments)).toList())
+        return new ProcessBuilder(Stream.concat(Stream.of("sh", "-ec", script, "sh"), Stream.of(arguments))
+                        .toList())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -25,32 +25,42 @@ class TopologyOptionsTest {
     }
 
     private static Profile parse(final String arguments) throws ProfileException {
-        return CommandLine.populateCommand(new Verb(), arguments.split(" ", -1)).options.applyTo(new Profile("test", BenchSettings.of(Map.of()), NodeProfile.ofDefaults()));
+        return CommandLine.populateCommand(new Verb(), arguments.split(" ", -1))
+                .options
+                .applyTo(new Profile("test", BenchSettings.of(Map.of()), NodeProfile.ofDefaults()));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "--nodes 5 --delay 500us            | 5 nodes, 0.5 ms apart",
-        "--delay 20 --slow-follower 0.1s    | 3 nodes, 20 ms apart, one follower 100 ms further away",
-        "--hosts me@a,b=::1 --load-hosts c  | 2 nodes on me@a, b=::1, load from c",
-        "--hosts a                          | 3 nodes on a"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--nodes 5 --delay 500us            | 5 nodes, 0.5 ms apart",
+                "--delay 20 --slow-follower 0.1s    | 3 nodes, 20 ms apart, one follower 100 ms further away",
+                "--hosts me@a,b=::1 --load-hosts c  | 2 nodes on me@a, b=::1, load from c",
+                "--hosts a                          | 3 nodes on a"
+            })
     void shouldDescribeTheTopology(final String arguments, final String description) throws ProfileException {
         assertThat(Topology.of(parse(arguments).settings()).describe()).isEqualTo(description);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "--nodes 0              | 1 or more",
-        "--nodes 10             | 1 to 9 nodes",
-        "--delay soon           | not a time",
-        "--delay 0.6s           | at most 500 ms",
-        "--nodes 1 --delay 1    | at least two nodes",
-        "--hosts a,,b           | not a host",
-        "--hosts=-v             | not a host",
-        "--hosts a,b --nodes 1  | more hosts than nodes",
-        "--load-hosts a         | --hosts"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--nodes 0              | 1 or more",
+                "--nodes 10             | 1 to 9 nodes",
+                "--delay soon           | not a time",
+                "--delay 0.6s           | at most 500 ms",
+                "--nodes 1 --delay 1    | at least two nodes",
+                "--hosts a,,b           | not a host",
+                "--hosts=-v             | not a host",
+                "--hosts a,b --nodes 1  | more hosts than nodes",
+                "--load-hosts a         | --hosts"
+            })
     void shouldRejectAnImpossibleTopology(final String arguments, final String message) {
-        assertThatThrownBy(() -> parse(arguments)).isInstanceOf(ParameterException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> parse(arguments))
+                .isInstanceOf(ParameterException.class)
+                .hasMessageContaining(message);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.balsa.bench.cluster;
 
-import java.util.LinkedHashMap;
 import io.balsa.client.StatusReport;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -79,9 +79,16 @@ public final class ClusterEvents {
     private static List<ClusterEvent> joined(final List<ClusterEvent> events, final double spanSeconds) {
         final Map<List<?>, ClusterEvent> joined = new LinkedHashMap<>();
         for (final ClusterEvent event : events) {
-            joined.merge(List.of(event.kind(), event.nodeId(), (long) (event.fromSeconds() / spanSeconds)), event,
-                    (first, next) -> new ClusterEvent(first.kind(), first.nodeId(), first.fromSeconds(), next.untilSeconds(),
-                            first.count() + next.count(), first.tookNs() + next.tookNs()));
+            joined.merge(
+                    List.of(event.kind(), event.nodeId(), (long) (event.fromSeconds() / spanSeconds)),
+                    event,
+                    (first, next) -> new ClusterEvent(
+                            first.kind(),
+                            first.nodeId(),
+                            first.fromSeconds(),
+                            next.untilSeconds(),
+                            first.count() + next.count(),
+                            first.tookNs() + next.tookNs()));
         }
         return List.copyOf(joined.values());
     }

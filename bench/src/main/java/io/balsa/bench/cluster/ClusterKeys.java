@@ -76,7 +76,8 @@ final class ClusterKeys {
         for (final String key : TlsConfig.KEYS) {
             final String name = TlsConfig.SYSTEM_PREFIX + key;
             final String value = settings.getProperty(key);
-            before.compute(key, (same, none) -> value == null ? System.clearProperty(name) : System.setProperty(name, value));
+            before.compute(
+                    key, (same, none) -> value == null ? System.clearProperty(name) : System.setProperty(name, value));
         }
         return before;
     }

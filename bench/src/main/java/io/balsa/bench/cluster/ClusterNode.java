@@ -101,7 +101,10 @@ final class ClusterNode {
         // Delete the copy before the kernel writes it back, which would disturb the next load.
         Files.delete(copy);
         final long aheadNs = machine.clockAheadNs();
-        return Optional.of(new StageFile(times.nodeId(), times.every(), times.samples().stream().map(sample -> earlier(sample, aheadNs)).toList()));
+        return Optional.of(new StageFile(
+                times.nodeId(),
+                times.every(),
+                times.samples().stream().map(sample -> earlier(sample, aheadNs)).toList()));
     }
 
     private static StageSample earlier(final StageSample sample, final long byNs) {

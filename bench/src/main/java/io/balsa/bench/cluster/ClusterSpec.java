@@ -1,8 +1,8 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.machine.SshSettings;
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.tools.NodeProfile;

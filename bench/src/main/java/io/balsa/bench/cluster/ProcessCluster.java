@@ -91,7 +91,9 @@ public final class ProcessCluster implements BenchCluster {
 
     private void connect() throws IOException {
         final Topology topology = spec.topology();
-        for (final String host : Stream.concat(topology.hosts().stream(), topology.loadHosts().stream()).distinct().toList()) {
+        for (final String host : Stream.concat(topology.hosts().stream(), topology.loadHosts().stream())
+                .distinct()
+                .toList()) {
             final RemoteMachine machine = new RemoteMachine(host, spec.ssh());
             hosts.put(host, machine);
             if (topology.hosts().contains(host)) {
@@ -100,7 +102,8 @@ public final class ProcessCluster implements BenchCluster {
         }
         for (final Machine machine : machines(topology.hosts())) {
             if (isLoopback(machine) && !hosts.values().stream().allMatch(ProcessCluster::isLoopback)) {
-                throw new IOException("other hosts cannot reach a node on loopback: address=" + machine.address() + "; write HOST=ADDRESS");
+                throw new IOException("other hosts cannot reach a node on loopback: address=" + machine.address()
+                        + "; write HOST=ADDRESS");
             }
         }
     }
@@ -110,7 +113,11 @@ public final class ProcessCluster implements BenchCluster {
     }
 
     private List<Machine> machines(final List<String> names) {
-        return names.isEmpty() ? List.of(local) : names.stream().<Machine>map(name -> Objects.requireNonNull(hosts.get(name))).toList();
+        return names.isEmpty()
+                ? List.of(local)
+                : names.stream()
+                        .<Machine>map(name -> Objects.requireNonNull(hosts.get(name)))
+                        .toList();
     }
 
     /**
@@ -123,13 +130,15 @@ public final class ProcessCluster implements BenchCluster {
         final Properties settings = topology.applyTo(spec.nodes()).nodeProperties();
         final StringJoiner members = new StringJoiner(",");
         for (final ClusterNode other : nodes) {
-            members.add(other.behind(topology.delayNs(nodeId, other.member().nodeId())).toString());
+            members.add(other.behind(topology.delayNs(nodeId, other.member().nodeId()))
+                    .toString());
         }
         settings.setProperty("members", members.toString());
         settings.setProperty("cluster.id", Long.toString(clusterId));
         settings.putAll(keys.ofNode(nodeId, node.machine()));
         if (nodeId == topology.slowNodeId()) {
-            // A leader follows only its own list. So this node hands over if it wins an election, and no other leader does.
+            // A leader follows only its own list. So this node hands over if it wins an election, and no other leader
+            // does.
             settings.setProperty(
                     "leader.preferred",
                     IntStream.range(1, nodeId).mapToObj(Integer::toString).collect(Collectors.joining(",")));
@@ -149,7 +158,10 @@ public final class ProcessCluster implements BenchCluster {
 
     @Override
     public ClientConfig.Builder clientConfig() {
-        return ClientConfig.builder().members(clientAddresses()).clusterId(clusterId).tls(keys.client());
+        return ClientConfig.builder()
+                .members(clientAddresses())
+                .clusterId(clusterId)
+                .tls(keys.client());
     }
 
     /** Returns the machines that send the load to a started cluster, at least one. */
@@ -158,7 +170,8 @@ public final class ProcessCluster implements BenchCluster {
     }
 
     /** Starts a client program, see {@link Machine#spawn}. It gets the cluster's TLS settings, and ends with the cluster. */
-    public Process spawn(final Machine machine, final JavaProgram program, final List<String> jvmFlags, final Path errors)
+    public Process spawn(
+            final Machine machine, final JavaProgram program, final List<String> jvmFlags, final Path errors)
             throws IOException {
         final List<String> flags = new ArrayList<>(jvmFlags);
         flags.addAll(keys.clientFlags(machine));
@@ -169,7 +182,10 @@ public final class ProcessCluster implements BenchCluster {
     @Override
     public ClusterWatch watch() {
         return new ClusterWatch(
-                nodes.stream().filter(node -> node.pid() != 0).map(node -> node.member().clientAddress()).toList(),
+                nodes.stream()
+                        .filter(node -> node.pid() != 0)
+                        .map(node -> node.member().clientAddress())
+                        .toList(),
                 false,
                 keys::probe);
     }
@@ -228,11 +244,14 @@ public final class ProcessCluster implements BenchCluster {
                 final List<NodeAnswer> answers = watch.askEach();
                 final Optional<String> problem = LeaderCheck.problem(answers);
                 final StatusReport first = answers.get(0).report();
-                if (problem.isEmpty() && first != null && first.leaderId() != spec.topology().slowNodeId()) {
+                if (problem.isEmpty()
+                        && first != null
+                        && first.leaderId() != spec.topology().slowNodeId()) {
                     return first.leaderId();
                 }
                 if (System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
-                    throw new ClusterException(problem.orElse("the slow follower stays leader") + "; see the logs in " + logs);
+                    throw new ClusterException(
+                            problem.orElse("the slow follower stays leader") + "; see the logs in " + logs);
                 }
                 ClusterWatch.pause();
             }
@@ -279,7 +298,8 @@ public final class ProcessCluster implements BenchCluster {
 
     /** The message of a {@link FileSystemException} is only a path, so its type is added. */
     private static ClusterException failure(final IOException e) {
-        return new ClusterException(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+        return new ClusterException(
+                e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
     }
 
     /** Saves the output of all nodes, kills them and deletes their data. */

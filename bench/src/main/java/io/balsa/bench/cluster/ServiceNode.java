@@ -1,16 +1,16 @@
 package io.balsa.bench.cluster;
 
-import java.nio.file.Files;
-import io.balsa.kv.KvServer;
-import java.nio.file.Path;
-import io.balsa.node.RaftNode;
-import java.util.Objects;
-import io.balsa.node.NodeConfig;
-import java.util.Properties;
 import io.balsa.bench.load.NamedClass;
-import java.io.IOException;
+import io.balsa.kv.KvServer;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
 import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Properties;
 
 /** The program of a node that runs a user's state machine. Its arguments are {@code CLASS --config FILE}. */
 public final class ServiceNode {
@@ -22,17 +22,21 @@ public final class ServiceNode {
      * @throws IllegalArgumentException if the class is not usable
      */
     public static StateMachine machine(final String name) {
-        return NamedClass.create("service", name, StateMachine.class, "give the full name of your state machine, with its package");
+        return NamedClass.create(
+                "service", name, StateMachine.class, "give the full name of your state machine, with its package");
     }
 
     /** Runs the node until it fails, or until the measuring process ends. */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final Long parent = Long.getLong(KvServer.PARENT_PROPERTY);
         if (parent != null) {
-            final Thread watch = new Thread(() -> {
-                ProcessHandle.of(parent).ifPresent(process -> process.onExit().join());
-                System.exit(0);
-            }, "bench-parent-watch");
+            final Thread watch = new Thread(
+                    () -> {
+                        ProcessHandle.of(parent)
+                                .ifPresent(process -> process.onExit().join());
+                        System.exit(0);
+                    },
+                    "bench-parent-watch");
             watch.setDaemon(true);
             watch.start();
         }

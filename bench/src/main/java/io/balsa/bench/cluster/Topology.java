@@ -43,7 +43,8 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
             throw new IllegalArgumentException("a cluster has 1 to " + MAX_NODES + " nodes: nodes=" + nodes);
         }
         if (delayMs + slowFollowerMs > MAX_DELAY_MS) {
-            throw new IllegalArgumentException("two nodes can be at most " + MAX_DELAY_MS + " ms apart: found=" + millis(delayMs + slowFollowerMs));
+            throw new IllegalArgumentException("two nodes can be at most " + MAX_DELAY_MS + " ms apart: found="
+                    + millis(delayMs + slowFollowerMs));
         }
         if (nodes == 1 && delayMs + slowFollowerMs > 0) {
             throw new IllegalArgumentException("a delay between nodes needs at least two nodes: nodes=1");
@@ -80,7 +81,9 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
     }
 
     private static List<String> names(final String list) {
-        return list.isEmpty() ? List.of() : Stream.of(list.split(",", -1)).map(String::strip).toList();
+        return list.isEmpty()
+                ? List.of()
+                : Stream.of(list.split(",", -1)).map(String::strip).toList();
     }
 
     /** Returns the id of the slow follower; 0 if there is none. */
@@ -96,7 +99,9 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
 
     /** Returns the added round trip from a leader to each of its followers. */
     public long[] addedRoundTripsNs() {
-        return IntStream.rangeClosed(2, nodes).mapToLong(nodeId -> 2 * delayNs(1, nodeId)).toArray();
+        return IntStream.rangeClosed(2, nodes)
+                .mapToLong(nodeId -> 2 * delayNs(1, nodeId))
+                .toArray();
     }
 
     /** Raises the election timeout of a profile to suit the delays, unless the profile sets the timeout itself. */

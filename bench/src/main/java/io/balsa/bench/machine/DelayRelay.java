@@ -53,7 +53,9 @@ public final class DelayRelay implements AutoCloseable {
     public static DelayRelay start(final String host, final int port, final int targetPort, final long delayNs)
             throws IOException {
         final DelayRelay relay = new DelayRelay(
-                new ServerSocket(port, 0, InetAddress.getByName(host)), new InetSocketAddress(host, targetPort), delayNs);
+                new ServerSocket(port, 0, InetAddress.getByName(host)),
+                new InetSocketAddress(host, targetPort),
+                delayNs);
         Daemons.start("relay-accept", relay::accept);
         return relay;
     }

@@ -21,7 +21,8 @@ public record JavaProgram(String java, List<Path> classPath, String mainClass, L
 
     /** Returns a program with the class path of this process. */
     public static JavaProgram of(final Class<?> main, final String... arguments) {
-        final List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        final List<Path> classPath = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty())
                 .map(Path::of)
                 .toList();

@@ -181,8 +181,12 @@ public final class LocalMachine implements Machine {
                 .map(process -> " " + process.pid())
                 .collect(Collectors.joining());
         if (isPaused && pauser == null && !pids.isEmpty()) {
-            // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its input ends.
-            pauser = new ProcessBuilder("/bin/sh", "-c", "trap '' HUP INT TERM PIPE; kill -STOP" + pids + "; echo; read end; kill -CONT" + pids)
+            // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its
+            // input ends.
+            pauser = new ProcessBuilder(
+                            "/bin/sh",
+                            "-c",
+                            "trap '' HUP INT TERM PIPE; kill -STOP" + pids + "; echo; read end; kill -CONT" + pids)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             pauser.getInputStream().read();
@@ -227,7 +231,9 @@ public final class LocalMachine implements Machine {
 
     void acceptOnce(final int port) throws IOException {
         final ServerSocket listener = new ServerSocket(port, 1, InetAddress.getByName(address));
-        Daemons.start("accept-once", () -> CloseHelper.quietCloseAll(() -> listener.accept().close(), listener));
+        Daemons.start(
+                "accept-once",
+                () -> CloseHelper.quietCloseAll(() -> listener.accept().close(), listener));
     }
 
     @Override

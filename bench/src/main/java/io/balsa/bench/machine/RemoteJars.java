@@ -18,8 +18,9 @@ import java.util.zip.ZipOutputStream;
 /** The jars on a host. The name of a jar is the hash of its content, so each build is copied only once. Threading: any. */
 final class RemoteJars {
     /** A copy that was cut short never gets the final name. */
-    private static final String STORE = "umask 077; cat >\"$1.$$\" && [ $(wc -c <\"$1.$$\") -eq $2 ] && mv \"$1.$$\" \"$1\""
-            + " || { rm -f \"$1.$$\"; exit 1; }";
+    private static final String STORE =
+            "umask 077; cat >\"$1.$$\" && [ $(wc -c <\"$1.$$\") -eq $2 ] && mv \"$1.$$\" \"$1\""
+                    + " || { rm -f \"$1.$$\"; exit 1; }";
 
     private final Ssh ssh;
     private final String directory;
@@ -50,7 +51,8 @@ final class RemoteJars {
     /** The same files always give the same bytes. */
     private static byte[] pack(final Path root) throws IOException {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream jar = new ZipOutputStream(bytes); Stream<Path> files = Files.walk(root)) {
+        try (ZipOutputStream jar = new ZipOutputStream(bytes);
+                Stream<Path> files = Files.walk(root)) {
             jar.setLevel(Deflater.NO_COMPRESSION);
             for (final Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 final ZipEntry entry = new ZipEntry(root.relativize(file).toString());

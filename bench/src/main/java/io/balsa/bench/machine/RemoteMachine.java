@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 /** Another machine, reached through {@link Ssh}. A {@link HostAgent} does the work there. Each failure names the host. */
 public final class RemoteMachine implements Machine {
     /** Checks for Java, and deletes jars that are a month old. Prints the connection, the directory, and the remaining jars. */
-    private static final String PREPARE = String.join("; ",
+    private static final String PREPARE = String.join(
+            "; ",
             "command -v \"$2\" >/dev/null || { echo \"no Java: $2; install JDK 17 or later, or name it with --hosts-java\"; exit 1; }",
             "umask 077",
             "mkdir -p -- \"$1/balsa-jars\" && cd -- \"$1\" || { echo '; name another directory with --hosts-dir'; exit 1; }",
@@ -52,22 +53,27 @@ public final class RemoteMachine implements Machine {
         java = settings.java();
         final String directory = settings.directory().replaceFirst("^(~(?=/|$)|$)", ".");
         final List<String> facts = ssh.run(PREPARE, List.of(directory, java), new byte[0]);
-        final String[] connection = facts.size() < 2 ? new String[0] : facts.get(0).split(" ", -1);
+        final String[] connection =
+                facts.size() < 2 ? new String[0] : facts.get(0).split(" ", -1);
         if (connection.length < (parts.length == 2 ? 1 : 3)) {
-            throw new IOException("a host does not report its address: host=" + host + "; it needs a POSIX shell. Write HOST=ADDRESS");
+            throw new IOException("a host does not report its address: host=" + host
+                    + "; it needs a POSIX shell. Write HOST=ADDRESS");
         }
         final String plain = parts.length == 2 ? parts[1] : connection[2];
         address = plain.contains(":") && !plain.startsWith("[") ? "[" + plain + "]" : plain;
         jars = new RemoteJars(ssh, facts.get(1) + "/balsa-jars", facts.subList(2, facts.size()));
-        final List<String> command = JavaProgram.of(HostAgent.class, facts.get(1), address).commandOn(this, AGENT_FLAGS);
-        final Process agent = ssh.builder("exec \"$@\"", command).redirectErrorStream(true).start();
+        final List<String> command =
+                JavaProgram.of(HostAgent.class, facts.get(1), address).commandOn(this, AGENT_FLAGS);
+        final Process agent =
+                ssh.builder("exec \"$@\"", command).redirectErrorStream(true).start();
         sessions.add(agent);
         link = new AgentLink(agent.getInputStream(), agent.getOutputStream(), this::endSessions);
         try {
             folder = call(String.class, "folder");
         } catch (final IOException e) {
             endSessions();
-            throw new IOException(e.getMessage() + "; it needs JDK 17 or later (--hosts-java), and a writable --hosts-dir", e);
+            throw new IOException(
+                    e.getMessage() + "; it needs JDK 17 or later (--hosts-java), and a writable --hosts-dir", e);
         }
     }
 
@@ -76,7 +82,8 @@ public final class RemoteMachine implements Machine {
     }
 
     /** Calls a method of the agent's {@link LocalMachine}. */
-    private synchronized <T> T call(final Class<T> type, final String method, final Object... arguments) throws IOException {
+    private synchronized <T> T call(final Class<T> type, final String method, final Object... arguments)
+            throws IOException {
         try {
             link.send(HostAgent.JSON.writeValueAsString(new HostAgent.Call(method, List.of(arguments))));
             final HostAgent.Answer answer = HostAgent.JSON.readValue(link.receive(), HostAgent.Answer.class);
@@ -96,9 +103,12 @@ public final class RemoteMachine implements Machine {
             call(Void.class, "acceptOnce", port);
             socket.connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MS);
         } catch (final IOException e) {
-            throw new IOException("cannot connect to a port of a host: host=" + ssh.destination() + ", address=" + address + ":" + port
-                    + ", cause=" + e.getMessage() + "; allow the TCP ports " + LocalMachine.FIRST_PORT + " to "
-                    + (LocalMachine.FIRST_PORT + LocalMachine.PORTS - 1) + ", or write HOST=ADDRESS", e);
+            throw new IOException(
+                    "cannot connect to a port of a host: host=" + ssh.destination() + ", address=" + address + ":"
+                            + port
+                            + ", cause=" + e.getMessage() + "; allow the TCP ports " + LocalMachine.FIRST_PORT + " to "
+                            + (LocalMachine.FIRST_PORT + LocalMachine.PORTS - 1) + ", or write HOST=ADDRESS",
+                    e);
         }
     }
 
@@ -121,7 +131,6 @@ public final class RemoteMachine implements Machine {
     public long parentPid() throws IOException {
         return call(Long.class, "parentPid");
     }
-
 
     /** The error is at most half of the shortest round trip. */
     @Override
@@ -160,7 +169,6 @@ public final class RemoteMachine implements Machine {
         call(Void.class, "write", file, content);
     }
 
-
     @Override
     public boolean fetch(final String file, final Path target) throws IOException {
         final long length = call(Long.class, "length", file);
@@ -179,16 +187,22 @@ public final class RemoteMachine implements Machine {
         return call(Long.class, "start", command, log);
     }
 
-
     @Override
     public Process spawn(final List<String> command, final Path errors) throws IOException {
-        final Process session = ssh.builder(SPAWN, command).redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile())).start();
+        final Process session = ssh.builder(SPAWN, command)
+                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
+                .start();
         sessions.add(session);
-        final String pid = CompletableFuture.supplyAsync(() -> session.inputReader(UTF_8).lines().map(Ssh::marked).flatMap(Optional::stream).findFirst())
+        final String pid = CompletableFuture.supplyAsync(() -> session.inputReader(UTF_8)
+                        .lines()
+                        .map(Ssh::marked)
+                        .flatMap(Optional::stream)
+                        .findFirst())
                 .orTimeout(LOGIN_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(failure -> Optional.empty())
                 .join()
-                .orElseThrow(() -> new IOException("a host cannot start a program: host=" + ssh.destination() + "; see " + errors));
+                .orElseThrow(() -> new IOException(
+                        "a host cannot start a program: host=" + ssh.destination() + "; see " + errors));
         call(Void.class, "adopt", Long.parseLong(pid));
         session.getOutputStream().write('\n');
         session.getOutputStream().flush();
@@ -219,7 +233,6 @@ public final class RemoteMachine implements Machine {
     public ProcessUse use() throws IOException {
         return call(ProcessUse.class, "use");
     }
-
 
     /** Waits until the agent has cleaned up. An agent that is cut off cleans up by itself. */
     @Override

@@ -52,7 +52,10 @@ record Ssh(String destination, String configFile) {
     List<String> run(final String script, final List<String> arguments, final byte[] input) throws IOException {
         final Path output = Files.createTempFile("balsa-ssh", ".log");
         try {
-            final Process process = builder(script, arguments).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+            final Process process = builder(script, arguments)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
             Daemons.start("ssh-input", () -> feed(process, input));
             final int seconds = SCRIPT_SECONDS + input.length / SLOWEST_BYTES_PER_SECOND;
             if (!awaitOrKill(process, seconds)) {
@@ -62,7 +65,9 @@ record Ssh(String destination, String configFile) {
             if (process.exitValue() != 0) {
                 throw new IOException("a host cannot be used: host=" + destination + ", cause="
                         + lines.filter(line -> !line.contains(MARK)).collect(Collectors.joining(" "))
-                        + (process.exitValue() == SSH_FAILED ? "; 'ssh " + destination + " true' must work without a prompt" : ""));
+                        + (process.exitValue() == SSH_FAILED
+                                ? "; 'ssh " + destination + " true' must work without a prompt"
+                                : ""));
             }
             return lines.map(Ssh::marked).flatMap(Optional::stream).toList();
         } finally {
@@ -77,7 +82,10 @@ record Ssh(String destination, String configFile) {
 
     /** Returns whether a process has ended by itself in time. */
     static boolean awaitOrKill(final Process process, final int seconds) {
-        final boolean hasEnded = !process.onExit().completeOnTimeout(process, seconds, TimeUnit.SECONDS).join().isAlive();
+        final boolean hasEnded = !process.onExit()
+                .completeOnTimeout(process, seconds, TimeUnit.SECONDS)
+                .join()
+                .isAlive();
         process.toHandle().destroyForcibly();
         return hasEnded;
     }

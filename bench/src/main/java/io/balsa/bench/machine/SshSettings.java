@@ -17,8 +17,8 @@ public record SshSettings(String configFile, String java, String directory) {
     /** @throws IllegalArgumentException unless the text is a destination of ssh, optionally followed by {@code =ADDRESS} */
     public static void checkHost(final String host) {
         if (!HOST.matcher(host).matches()) {
-            throw new IllegalArgumentException(
-                    "not a host: \"" + host + "\"; write [USER@]HOST or [USER@]HOST=ADDRESS, with commas between hosts");
+            throw new IllegalArgumentException("not a host: \"" + host
+                    + "\"; write [USER@]HOST or [USER@]HOST=ADDRESS, with commas between hosts");
         }
     }
 

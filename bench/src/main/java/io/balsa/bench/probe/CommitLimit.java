@@ -26,8 +26,10 @@ public record CommitLimit(long ownDiskNs, long sharedDiskNs) {
      *     {@link SharedSyncProbe#quorumLatencies}
      * @param addedNs added round trip from the leader to each follower
      */
-    public static CommitLimit of(final long roundTripNs, final long syncNs, final long sharedQuorumNs, final long[] addedNs) {
-        return new CommitLimit(roundTripNs + quorumNs(node -> syncNs, roundTripNs, addedNs), roundTripNs + sharedQuorumNs);
+    public static CommitLimit of(
+            final long roundTripNs, final long syncNs, final long sharedQuorumNs, final long[] addedNs) {
+        return new CommitLimit(
+                roundTripNs + quorumNs(node -> syncNs, roundTripNs, addedNs), roundTripNs + sharedQuorumNs);
     }
 
     /** Returns the time until the leader knows that a majority has synced. The leader is node 0. */

@@ -24,7 +24,13 @@ public record MachineProbe(
         LatencySummary roundTrip,
         CommitLimit limit) {
     /** Runs the probe for three nodes without a delay between them. */
-    public static MachineProbe take(final String name, final double atSeconds, final Path directory, final int messageBytes, final long durationNs) throws IOException, InterruptedException {
+    public static MachineProbe take(
+            final String name,
+            final double atSeconds,
+            final Path directory,
+            final int messageBytes,
+            final long durationNs)
+            throws IOException, InterruptedException {
         return take(name, atSeconds, directory, messageBytes, durationNs, new long[2]);
     }
 
@@ -43,7 +49,8 @@ public record MachineProbe(
             final double atSeconds,
             final Path directory,
             final int messageBytes,
-            final long durationNs, final long[] addedNs)
+            final long durationNs,
+            final long[] addedNs)
             throws IOException, InterruptedException {
         final long partNs = durationNs / 3;
         final Histogram roundTrip = new RoundTripProbe(messageBytes).run(partNs);

@@ -50,7 +50,8 @@ public final class ProcessMeter {
         for (final long pid : pids) {
             final Path process = proc.resolve(Long.toString(pid));
             stat(process).ifPresent(stat -> processNs.merge(process, timeNs(stat), Math::max));
-            for (final File thread : Objects.requireNonNullElse(process.resolve("task").toFile().listFiles(), new File[0])) {
+            for (final File thread :
+                    Objects.requireNonNullElse(process.resolve("task").toFile().listFiles(), new File[0])) {
                 stat(thread.toPath())
                         .filter(COMPILER.asPredicate())
                         .ifPresent(stat -> compilerNs.merge(thread.toPath(), timeNs(stat), Math::max));

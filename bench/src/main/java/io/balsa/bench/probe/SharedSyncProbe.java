@@ -86,8 +86,9 @@ public final class SharedSyncProbe {
      */
     public Histogram quorumLatencies(final long peerRoundTripNs, final long[] addedNs) {
         final Histogram latencies = LatencyHistogram.create();
-        IntStream.range(0, rounds).forEach(round ->
-            LatencyHistogram.record(latencies, CommitLimit.quorumNs(node -> syncNs[node][round], peerRoundTripNs, addedNs)));
+        IntStream.range(0, rounds)
+                .forEach(round -> LatencyHistogram.record(
+                        latencies, CommitLimit.quorumNs(node -> syncNs[node][round], peerRoundTripNs, addedNs)));
         return latencies;
     }
 

@@ -53,7 +53,9 @@ public final class Warmup {
     /** Starts a warm-up with the times from the settings. */
     public static Warmup of(final BenchSettings settings, final ProcessUse before) {
         return new Warmup(
-                settings.seconds(BenchSetting.WARMUP_SECONDS), settings.seconds(BenchSetting.WARMUP_LIMIT_SECONDS), before);
+                settings.seconds(BenchSetting.WARMUP_SECONDS),
+                settings.seconds(BenchSetting.WARMUP_LIMIT_SECONDS),
+                before);
     }
 
     /** Returns the length of a slice, at most one second. */
@@ -80,7 +82,8 @@ public final class Warmup {
     /** Returns why the processes are not warm yet; null if they are. */
     private @Nullable String unsettled() {
         final int count = rates.size();
-        final Double share = uses.get(count).since(uses.get(Math.max(0, count - WINDOW))).compilerShare();
+        final Double share =
+                uses.get(count).since(uses.get(Math.max(0, count - WINDOW))).compilerShare();
         if (share != null && share > IDLE_COMPILER_SHARE) {
             return "the compiler still used %.0f%% of the processor time".formatted(100 * share);
         }
@@ -91,11 +94,16 @@ public final class Warmup {
         if (rate == 0) {
             return "no command was answered";
         }
-        return rate > (1 + STEADY_RISE) * meanRate(count - 2 * WINDOW, count - WINDOW) ? "the rate was still rising" : null;
+        return rate > (1 + STEADY_RISE) * meanRate(count - 2 * WINDOW, count - WINDOW)
+                ? "the rate was still rising"
+                : null;
     }
 
     private double meanRate(final int from, final int untilExclusive) {
-        return rates.subList(from, untilExclusive).stream().mapToDouble(Double::doubleValue).average().orElse(0);
+        return rates.subList(from, untilExclusive).stream()
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElse(0);
     }
 
     /** Returns the result so far. */

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param remark why the code may still be cold, and what to do; null if the compiler and the rate have settled
  */
 public record WarmupRecord(
-        double seconds, @Nullable Double fullSpeedSeconds, @Nullable Double compilerSeconds, @Nullable String remark) {
+        double seconds,
+        @Nullable Double fullSpeedSeconds,
+        @Nullable Double compilerSeconds,
+        @Nullable String remark) {
     /** Returns the result in one line. */
     public String describe() {
-        return remark != null ? remark : "full speed after %.0f s, settled after %.0f s".formatted(fullSpeedSeconds, seconds);
+        return remark != null
+                ? remark
+                : "full speed after %.0f s, settled after %.0f s".formatted(fullSpeedSeconds, seconds);
     }
 }

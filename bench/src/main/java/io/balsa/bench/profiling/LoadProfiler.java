@@ -50,8 +50,15 @@ public final class LoadProfiler implements AutoCloseable {
         final List<String> arguments = new ArrayList<>(profile.nodes().jvmArguments());
         arguments.addAll(Profiler.JVM_FLAGS);
         final ProcessCluster cluster = ProcessCluster.create(
-                place, logs, ClusterSpec.of(profile).withNodes(new NodeProfile(arguments, profile.nodes().nodeProperties())));
-        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, Warmup.of(profile.settings(), ProcessUse.NONE).plannedSeconds());
+                place,
+                logs,
+                ClusterSpec.of(profile)
+                        .withNodes(new NodeProfile(arguments, profile.nodes().nodeProperties())));
+        final Progress progress = new Progress(
+                System.out,
+                Terminal.isStandardOutput(),
+                System::nanoTime,
+                Warmup.of(profile.settings(), ProcessUse.NONE).plannedSeconds());
         try {
             cluster.start();
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
@@ -74,7 +81,8 @@ public final class LoadProfiler implements AutoCloseable {
     public List<NodeSamples> record(final ProfileEvent event, final double seconds, final Path directory)
             throws IOException, InterruptedException {
         final int leaderId = cluster.awaitLeader();
-        final List<Integer> nodeIds = cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
+        final List<Integer> nodeIds =
+                cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
         for (final int nodeId : nodeIds) {
             Profiler.start(cluster.machine(nodeId)::profile, cluster.pid(nodeId), event, recordingOf(nodeId));
         }
@@ -87,7 +95,13 @@ public final class LoadProfiler implements AutoCloseable {
             final String role = nodeId == leaderId ? "leader" : "follower";
             final Path recording = directory.resolve(role + "-" + event.word() + ".jfr");
             cluster.machine(nodeId).fetch(recordingOf(nodeId), recording);
-            nodes.add(new NodeSamples(role, nodeId, event, recording, commits, cluster.machine(nodeId).clockAheadNs()));
+            nodes.add(new NodeSamples(
+                    role,
+                    nodeId,
+                    event,
+                    recording,
+                    commits,
+                    cluster.machine(nodeId).clockAheadNs()));
         }
         final int leaderAfterwards = cluster.awaitLeader();
         if (leaderAfterwards != leaderId) {

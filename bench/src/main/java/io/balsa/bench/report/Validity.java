@@ -1,8 +1,10 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -10,10 +12,14 @@ import java.util.stream.Stream;
  *
  * @param defects reasons why the run is not valid
  * @param remarks ways in which the machine distorted some results
+ * @param cold why the code may not have been warm
  */
-record Validity(List<String> defects, List<String> remarks) {
+record Validity(List<String> defects, List<String> remarks, Optional<String> cold) {
     static Validity of(final RunRecord run) {
-        return new Validity(run.defects(), Remarks.of(run));
+        return new Validity(
+                run.defects(),
+                Remarks.of(run),
+                Optional.ofNullable(run.cluster().warmup()).map(WarmupRecord::remark));
     }
 
     boolean isComplete() {
@@ -22,13 +28,16 @@ record Validity(List<String> defects, List<String> remarks) {
 
     /** Returns whether there are neither defects nor remarks. */
     boolean isGood() {
-        return isComplete() && remarks.isEmpty();
+        return isComplete() && remarks.isEmpty() && cold.isEmpty();
     }
 
     /** Returns the verdict in a few words. */
     String standing() {
         if (!isComplete()) {
             return "NOT VALID";
+        }
+        if (remarks.isEmpty() && cold.isPresent()) {
+            return "VALID, BUT THE CODE MAY BE COLD";
         }
         return remarks.isEmpty() ? "VALID" : "COMPLETE, BUT THE MACHINE WAS BUSY";
     }
@@ -48,6 +57,7 @@ record Validity(List<String> defects, List<String> remarks) {
 
     /** Returns all defects and remarks, one line each, defects first. */
     List<String> reasons() {
-        return Stream.concat(defects.stream(), remarks.stream()).toList();
+        return Stream.concat(Stream.concat(defects.stream(), remarks.stream()), cold.stream())
+                .toList();
     }
 }

@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param nodes number of nodes; 0 if no cluster was measured
  * @param warmup how the cluster warmed up; null if it got no load, and in older runs
  */
-public record ClusterRecord(ClusterForm form, int nodes, @Nullable WarmupRecord warmup) {}
+public record ClusterRecord(
+        ClusterForm form, int nodes, @Nullable WarmupRecord warmup) {}

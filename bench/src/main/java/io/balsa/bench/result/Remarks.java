@@ -1,18 +1,15 @@
 package io.balsa.bench.result;
 
 import io.balsa.bench.probe.Disturbance;
-import io.balsa.bench.probe.WarmupRecord;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds results that were distorted because the machine was busy. These results are shown with a remark and are not added to the history.
- * A warm-up that reached its limit also gets a remark.
  */
 public final class Remarks {
     /**
@@ -77,7 +74,6 @@ public final class Remarks {
             }
         }
         final List<String> remarks = new ArrayList<>();
-        Optional.ofNullable(run.cluster().warmup()).map(WarmupRecord::remark).ifPresent(remarks::add);
         add(remarks, REFUSED, refused);
         add(remarks, SHARED, shared);
         add(remarks, "scores that did not become stable (use more forks and longer iterations)", unsettled);

@@ -1,8 +1,8 @@
 package io.balsa.bench.result;
 
-import io.balsa.bench.load.Workloads;
 import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.cluster.Topology;
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.stats.LatencySummary;
 import java.util.ArrayList;
@@ -64,7 +64,10 @@ public record RunRecord(
 
     /** Returns the name of the runs that can be compared with this one: the profile, and topology and workload unless they are the defaults. */
     public String series() {
-        return (topology().equals(Topology.DEFAULT) ? profile : profile + ", " + topology().describe()) + Workloads.suffix(settings);
+        return (topology().equals(Topology.DEFAULT)
+                        ? profile
+                        : profile + ", " + topology().describe())
+                + Workloads.suffix(settings);
     }
 
     /** Returns why the run is not valid, with one line for each problem and each failed load. The list is empty if the run is valid. */

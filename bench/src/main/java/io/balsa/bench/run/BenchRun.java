@@ -120,7 +120,8 @@ public final class BenchRun {
             case PROCESSES -> {
                 final Topology topology = Topology.of(settings);
                 // Benchmarks would measure this machine, and not the hosts.
-                final BenchSettings placed = topology.hosts().isEmpty() ? settings : settings.with(BenchSetting.JMH_INCLUDE, "");
+                final BenchSettings placed =
+                        topology.hosts().isEmpty() ? settings : settings.with(BenchSetting.JMH_INCLUDE, "");
                 // Fewer than three nodes cannot elect a leader after a kill.
                 yield topology.nodes() < 3 ? placed.with(BenchSetting.FAILOVER_KILLS, "0") : placed;
             }
@@ -176,7 +177,8 @@ public final class BenchRun {
     }
 
     private RunRecord save(final List<String> told) throws IOException {
-        final boolean here = source.form() != ClusterForm.ADDRESSES && Topology.of(settings).hosts().isEmpty();
+        final boolean here = source.form() != ClusterForm.ADDRESSES
+                && Topology.of(settings).hosts().isEmpty();
         final List<LoadRecord> records =
                 loads.stream().map(load -> load.toRecord(looks.all(), here)).toList();
         final RunRecord run = new RunRecord(
@@ -214,8 +216,14 @@ public final class BenchRun {
     }
 
     private void runCluster() throws IOException, InterruptedException {
-        progress.phase("the cluster: " + (source.form() == ClusterForm.PROCESSES ? Topology.of(settings).describe() : source.form().word()), RunPlan.START_SECONDS);
-        try (BenchCluster cluster = source.open(dataPlace, directory.nodes(), ClusterSpec.of(profile).withNodes(nodes))) {
+        progress.phase(
+                "the cluster: "
+                        + (source.form() == ClusterForm.PROCESSES
+                                ? Topology.of(settings).describe()
+                                : source.form().word()),
+                RunPlan.START_SECONDS);
+        try (BenchCluster cluster = source.open(
+                dataPlace, directory.nodes(), ClusterSpec.of(profile).withNodes(nodes))) {
             final Thread hook = new Thread(cluster::close, "bench-cluster-shutdown");
             shutdownHook = hook;
             Runtime.getRuntime().addShutdownHook(hook);
@@ -289,7 +297,9 @@ public final class BenchRun {
             }
             for (final LoadSpec spec : plan.openLoops()) {
                 if (isOutOfReach(spec)) {
-                    progress.result("skipped %,d/s: too near to this workload's throughput, or above; set open.rates to try it".formatted(spec.ratePerSecond()));
+                    progress.result(
+                            "skipped %,d/s: too near to this workload's throughput, or above; set open.rates to try it"
+                                    .formatted(spec.ratePerSecond()));
                 } else {
                     runLoad(phases, spec);
                 }
@@ -311,7 +321,8 @@ public final class BenchRun {
                 .mapToDouble(load -> load.sent().commandsPerSecond())
                 .max()
                 .orElse(Double.POSITIVE_INFINITY);
-        return settings.isDefault(BenchSetting.OPEN_RATES) && !settings.isDefault(BenchSetting.WORKLOAD)
+        return settings.isDefault(BenchSetting.OPEN_RATES)
+                && !settings.isDefault(BenchSetting.WORKLOAD)
                 && spec.ratePerSecond() > REACHABLE_SHARE * throughput;
     }
 
@@ -320,8 +331,7 @@ public final class BenchRun {
         loads.add(load);
         saveUnfinished();
         final String failure = load.sent().shortfall();
-        final LatencySummary response =
-                load.summary(spec.name());
+        final LatencySummary response = load.summary(spec.name());
         progress.result(
                 failure != null
                         ? "FAILED: " + failure

@@ -57,14 +57,20 @@ public final class LoadMain {
             final BenchSettings settings = BenchSettings.of(setup.settings());
             // A pause between two turns must not look like a silent leader.
             final WorkloadPort port = WorkloadPort.open(
-                    ClientConfig.builder().members(setup.addresses()).clusterId(setup.clusterId()).silenceTimeout(CONNECT_TIMEOUT),
+                    ClientConfig.builder()
+                            .members(setup.addresses())
+                            .clusterId(setup.clusterId())
+                            .silenceTimeout(CONNECT_TIMEOUT),
                     settings);
             port.awaitConnected(CONNECT_TIMEOUT);
             if (setup.prepares()) {
                 port.prepare(() -> {});
             }
-            answers.println(ANSWER + Json.line(new Environment.Jvm(
-                    System.getProperty("java.vm.name"), System.getProperty("java.vm.vendor"), Runtime.version().toString())));
+            answers.println(ANSWER
+                    + Json.line(new Environment.Jvm(
+                            System.getProperty("java.vm.name"),
+                            System.getProperty("java.vm.vendor"),
+                            Runtime.version().toString())));
             final LocalSender loads = new LocalSender(port, settings);
             while (true) {
                 final Order order = parse(requests.take(), Order.class);

@@ -74,7 +74,8 @@ public final class LoadPhases implements AutoCloseable {
             final BenchCluster cluster,
             final BenchSettings settings,
             final RunDirectory directory,
-            final Progress progress) throws IOException, InterruptedException {
+            final Progress progress)
+            throws IOException, InterruptedException {
         this.cluster = cluster;
         this.settings = settings;
         this.directory = directory;
@@ -86,8 +87,10 @@ public final class LoadPhases implements AutoCloseable {
     WarmupRecord warmUp() throws IOException, InterruptedException {
         final List<LoadSpec> others = new ArrayList<>(LoadSpec.closedLoops(settings));
         // A high rate could overload a cold cluster.
-        LoadSpec.openLoops(settings).stream().min(Comparator.comparingInt(LoadSpec::ratePerSecond))
-                .ifPresent(open -> others.add(LoadSpec.open("warmup", settings, Math.min(WARMUP_RATE, open.ratePerSecond()), 0)));
+        LoadSpec.openLoops(settings).stream()
+                .min(Comparator.comparingInt(LoadSpec::ratePerSecond))
+                .ifPresent(open ->
+                        others.add(LoadSpec.open("warmup", settings, Math.min(WARMUP_RATE, open.ratePerSecond()), 0)));
         return sender.warmUp(cluster, settings, LoadSpec.warmupOutstanding(settings), others, progress);
     }
 
@@ -100,12 +103,17 @@ public final class LoadPhases implements AutoCloseable {
     public MeasuredLoad run(final LoadSpec spec) throws IOException, InterruptedException {
         final Arrivals arrivals = spec.arrivals();
         progress.phase(
-                arrivals == null ? "closed loop, %,d outstanding".formatted(spec.outstanding())
-                        : "open loop, %,d/s%s".formatted(spec.ratePerSecond(), arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : ""),
+                arrivals == null
+                        ? "closed loop, %,d outstanding".formatted(spec.outstanding())
+                        : "open loop, %,d/s%s"
+                                .formatted(
+                                        spec.ratePerSecond(),
+                                        arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : ""),
                 spec.totalSeconds());
         final double startSeconds = progress.elapsedSeconds() + spec.warmupSeconds();
         final String hlog = RunDirectory.hlog(spec.name());
-        final Future<SentLoad> load = thread.submit(() -> sender.send(spec, directory.path().resolve(hlog)));
+        final Future<SentLoad> load =
+                thread.submit(() -> sender.send(spec, directory.path().resolve(hlog)));
         final LoadWindow window = spec.startingAt(System.nanoTime());
         await(window.measureFromNs(), load);
         final Optional<ProcessorTime> busyBefore = ProcessorTime.read();
@@ -117,7 +125,8 @@ public final class LoadPhases implements AutoCloseable {
         awaitLooking(window.endNs(), load, events);
         final List<StatusReport> after = watch.ask();
         final long ownNs = LocalSender.cpuNs() - ownBefore;
-        final Optional<ProcessorTime> busyAfter = ProcessorTime.read().filter(now -> Topology.of(settings).hosts().isEmpty());
+        final Optional<ProcessorTime> busyAfter =
+                ProcessorTime.read().filter(now -> Topology.of(settings).hosts().isEmpty());
         events.onLook(System.nanoTime(), after);
         final ProcessUse processes = sender.useWith(cluster).since(useBefore);
         final ClusterUsage used = usage(after).since(usage(before));

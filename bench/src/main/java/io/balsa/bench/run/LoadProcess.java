@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LoadProcess {
     /** Time for connecting before a load, and for the last answers after it. */
     private static final double GRACE_SECONDS = 60;
+
     private static final double PREPARATION_SECONDS = 3_600;
     private static final long TICK_MS = 500;
 
@@ -49,7 +50,9 @@ final class LoadProcess {
 
     private void read(final Process process) {
         try (BufferedReader lines = process.inputReader(UTF_8)) {
-            lines.lines().filter(line -> line.startsWith(LoadMain.ANSWER) || line.startsWith(LoadMain.FAILURE)).forEach(answers::add);
+            lines.lines()
+                    .filter(line -> line.startsWith(LoadMain.ANSWER) || line.startsWith(LoadMain.FAILURE))
+                    .forEach(answers::add);
             answers.add(LoadMain.FAILURE + "its process ended");
         } catch (final IOException | UncheckedIOException e) {
             answers.add(LoadMain.FAILURE + e);
@@ -63,7 +66,8 @@ final class LoadProcess {
      */
     Environment.Jvm connect(final ProcessCluster cluster, final BenchSettings settings, final boolean prepares)
             throws IOException, InterruptedException {
-        requests.println(Json.line(new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares)));
+        requests.println(Json.line(
+                new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares)));
         return await(prepares ? PREPARATION_SECONDS : GRACE_SECONDS, Environment.Jvm.class);
     }
 
@@ -86,13 +90,14 @@ final class LoadProcess {
             final String line = answers.poll(TICK_MS, TimeUnit.MILLISECONDS);
             tick.run();
             if (line != null && line.startsWith(LoadMain.FAILURE)) {
-                throw new IllegalStateException(
-                        "the load generator failed: cause=" + line.substring(LoadMain.FAILURE.length()) + "; see " + log);
+                throw new IllegalStateException("the load generator failed: cause="
+                        + line.substring(LoadMain.FAILURE.length()) + "; see " + log);
             }
             if (line != null) {
                 return LoadMain.parse(line.substring(LoadMain.ANSWER.length()), type);
             }
         }
-        throw new IllegalStateException("the load generator does not answer: seconds=" + Math.round(seconds) + "; see " + log);
+        throw new IllegalStateException(
+                "the load generator does not answer: seconds=" + Math.round(seconds) + "; see " + log);
     }
 }

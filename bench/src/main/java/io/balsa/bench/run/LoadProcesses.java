@@ -29,7 +29,13 @@ public final class LoadProcesses implements LoadSender {
      * @param logs directory for the error output of the generators
      * @param tick called while a method waits, to show progress
      */
-    public LoadProcesses(final ProcessCluster cluster, final JavaProgram program, final List<String> jvmFlags, final BenchSettings settings, final Path logs, final Runnable tick)
+    public LoadProcesses(
+            final ProcessCluster cluster,
+            final JavaProgram program,
+            final List<String> jvmFlags,
+            final BenchSettings settings,
+            final Path logs,
+            final Runnable tick)
             throws IOException, InterruptedException {
         machines = cluster.loadMachines();
         for (int i = 0; i < machines.size(); i++) {

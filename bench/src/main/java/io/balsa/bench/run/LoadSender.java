@@ -24,9 +24,11 @@ public interface LoadSender extends AutoCloseable {
      * @param logs directory for the output of other JVMs
      * @param tick called while this method waits, to show progress
      */
-    static LoadSender open(final BenchCluster cluster, final BenchSettings settings, final Path logs, final Runnable tick)
+    static LoadSender open(
+            final BenchCluster cluster, final BenchSettings settings, final Path logs, final Runnable tick)
             throws IOException, InterruptedException {
-        if (cluster instanceof ProcessCluster processes && !processes.topology().loadHosts().isEmpty()) {
+        if (cluster instanceof ProcessCluster processes
+                && !processes.topology().loadHosts().isEmpty()) {
             final Thread caller = Thread.currentThread();
             return new LoadProcesses(processes, JavaProgram.of(LoadMain.class), List.of(), settings, logs, () -> {
                 if (Thread.currentThread().equals(caller)) {
@@ -57,7 +59,12 @@ public interface LoadSender extends AutoCloseable {
      *
      * @throws IllegalStateException if commands fail
      */
-    default WarmupRecord warmUp(final BenchCluster cluster, final BenchSettings settings, final int outstanding, final List<LoadSpec> others, final Progress progress)
+    default WarmupRecord warmUp(
+            final BenchCluster cluster,
+            final BenchSettings settings,
+            final int outstanding,
+            final List<LoadSpec> others,
+            final Progress progress)
             throws IOException, InterruptedException {
         final Warmup warmup = Warmup.of(settings, useWith(cluster));
         progress.phase("warm-up, %,d outstanding".formatted(outstanding), warmup.plannedSeconds());

@@ -52,7 +52,9 @@ public record LoadSpec(
 
     /** Returns the number of outstanding commands in the warm-up: that of the largest closed loop in the settings. */
     static int warmupOutstanding(final BenchSettings settings) {
-        return settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream().max(Integer::compare).orElse(64);
+        return settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream()
+                .max(Integer::compare)
+                .orElse(64);
     }
 
     private static LoadSpec closed(
@@ -80,9 +82,15 @@ public record LoadSpec(
         final List<LoadSpec> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final int part = whole / count + (i < whole % count ? 1 : 0);
-            parts.add(arrivals == null
-                    ? closed(name, part, warmupSeconds, seconds)
-                    : new LoadSpec(name, 0, new Arrivals(arrivals.kind(), part, arrivals.seed() + i), warmupSeconds, seconds));
+            parts.add(
+                    arrivals == null
+                            ? closed(name, part, warmupSeconds, seconds)
+                            : new LoadSpec(
+                                    name,
+                                    0,
+                                    new Arrivals(arrivals.kind(), part, arrivals.seed() + i),
+                                    warmupSeconds,
+                                    seconds));
         }
         return parts;
     }

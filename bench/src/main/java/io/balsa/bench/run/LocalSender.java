@@ -86,7 +86,9 @@ public final class LocalSender implements LoadSender {
     public SentLoad sendThrough(final CommandPort through, final LoadSpec load) {
         final LoadWindow window = begin(load);
         final long lengthNs = window.measuredNs();
-        return run(through, load, window, (tag, kinds) -> new LatencyTrack(tag, window.measureFromNs(), lengthNs, lengthNs, 0).splitBy(kinds));
+        return run(through, load, window, (tag, kinds) -> new LatencyTrack(
+                        tag, window.measureFromNs(), lengthNs, lengthNs, 0)
+                .splitBy(kinds));
     }
 
     private LoadWindow begin(final LoadSpec load) {
@@ -95,7 +97,11 @@ public final class LocalSender implements LoadSender {
         return load.startingAt(System.nanoTime());
     }
 
-    private SentLoad run(final CommandPort through, final LoadSpec load, final LoadWindow window, final BiFunction<String, List<String>, LatencyTrack> tracks) {
+    private SentLoad run(
+            final CommandPort through,
+            final LoadSpec load,
+            final LoadWindow window,
+            final BiFunction<String, List<String>, LatencyTrack> tracks) {
         final LatencyTrack response = tracks.apply(load.name(), port.kinds());
         final Arrivals arrivals = load.arrivals();
         if (arrivals == null) {
@@ -116,9 +122,14 @@ public final class LocalSender implements LoadSender {
         final long usedNs = cpuNs() - beforeNs;
         final Map<String, String> histograms = new LinkedHashMap<>();
         histograms.put(load.name(), LatencyHistogram.encode(result.response().total()));
-        result.response().kinds().forEach((kind, track) -> histograms.put(LatencyTrack.kindTag(load.name(), kind), LatencyHistogram.encode(track.total())));
+        result.response()
+                .kinds()
+                .forEach((kind, track) -> histograms.put(
+                        LatencyTrack.kindTag(load.name(), kind), LatencyHistogram.encode(track.total())));
         if (load.arrivals() != null) {
-            histograms.put(LoadRecord.serviceTag(load.name()), LatencyHistogram.encode(result.service().total()));
+            histograms.put(
+                    LoadRecord.serviceTag(load.name()),
+                    LatencyHistogram.encode(result.service().total()));
         }
         return new SentLoad(
                 result.answeredPerSecond(),
@@ -132,7 +143,11 @@ public final class LocalSender implements LoadSender {
 
     /** Returns the processor time of this JVM. */
     static long cpuNs() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toNanos();
     }
 
     @Override

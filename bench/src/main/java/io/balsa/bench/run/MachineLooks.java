@@ -32,7 +32,8 @@ final class MachineLooks {
                 progress.elapsedSeconds() + seconds / 2,
                 directory,
                 settings.integer(BenchSetting.COMMAND_BYTES),
-                settings.nanos(BenchSetting.PROBE_SECONDS), Topology.of(settings).addedRoundTripsNs());
+                settings.nanos(BenchSetting.PROBE_SECONDS),
+                Topology.of(settings).addedRoundTripsNs());
         probes.add(probe);
         progress.result("sync %,.0f us, parallel syncs %,.0f us, loopback %,.0f us; hardware limit %,.0f us"
                 .formatted(

@@ -80,7 +80,9 @@ public record MeasuredLoad(
         final double commands = Math.max(1, sent.commandsPerSecond() * spec.seconds());
         final Map<String, LatencySummary> operations = new LinkedHashMap<>();
         final String prefix = LatencyTrack.kindTag(spec.name(), "");
-        sent.histograms().keySet().stream().filter(tag -> tag.startsWith(prefix)).forEach(tag -> operations.put(tag.substring(prefix.length()), summary(tag)));
+        sent.histograms().keySet().stream()
+                .filter(tag -> tag.startsWith(prefix))
+                .forEach(tag -> operations.put(tag.substring(prefix.length()), summary(tag)));
         return new LoadRecord.Numbers(
                 sent.commandsPerSecond(),
                 response,
@@ -98,6 +100,7 @@ public record MeasuredLoad(
                 used.cpuNs() / NS_PER_US / commands,
                 used.leaderAllocatedBytes() / commands,
                 used.syncs() / commands,
-                used.collections(), operations);
+                used.collections(),
+                operations);
     }
 }

@@ -21,7 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param shortfall the same, or that the load missed its rate; one stall can cause that in a short load
  */
 public record SentLoad(
-        double commandsPerSecond, long completed, long cpuNs, int commandBytes, Map<String, String> histograms, @Nullable String failure, @Nullable String shortfall) {
+        double commandsPerSecond,
+        long completed,
+        long cpuNs,
+        int commandBytes,
+        Map<String, String> histograms,
+        @Nullable String failure,
+        @Nullable String shortfall) {
     /** Returns the latencies with a tag. The response times have the name of the load as their tag. */
     public Histogram latencies(final String tag) {
         return LatencyHistogram.decode(Objects.requireNonNull(histograms.get(tag), tag));
@@ -30,7 +36,8 @@ public record SentLoad(
     /** Adds the part of the same load that another generator has sent. */
     SentLoad plus(final SentLoad other) {
         final Map<String, String> sums = new LinkedHashMap<>(histograms);
-        sums.replaceAll((tag, own) -> LatencyHistogram.encode(HistogramLog.sum(List.of(latencies(tag), other.latencies(tag)))));
+        sums.replaceAll(
+                (tag, own) -> LatencyHistogram.encode(HistogramLog.sum(List.of(latencies(tag), other.latencies(tag)))));
         return new SentLoad(
                 commandsPerSecond + other.commandsPerSecond,
                 completed + other.completed,

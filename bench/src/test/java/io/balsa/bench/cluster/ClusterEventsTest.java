@@ -15,11 +15,14 @@ class ClusterEventsTest {
     @Test
     void shouldKeepTheSumsOfADayInFewEvents() {
         for (int second = 0; second <= 86_400; second += 4) {
-            events.onLook((10 + second) * SECOND, List.of(new Reports().collections(second).of(1)));
+            events.onLook(
+                    (10 + second) * SECOND,
+                    List.of(new Reports().collections(second).of(1)));
         }
 
         assertThat(events.events()).hasSizeBetween(250, 2_000);
-        assertThat(events.events().stream().mapToLong(ClusterEvent::count).sum()).isEqualTo(86_400);
+        assertThat(events.events().stream().mapToLong(ClusterEvent::count).sum())
+                .isEqualTo(86_400);
     }
 
     @Test

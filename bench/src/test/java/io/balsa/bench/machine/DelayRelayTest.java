@@ -34,7 +34,8 @@ class DelayRelayTest {
 
     @Test
     void shouldEndTheConnectionWhenTheTargetIsDown(@TempDir final Path place) throws IOException {
-        try (LocalMachine machine = new LocalMachine(place); Socket notListening = new Socket()) {
+        try (LocalMachine machine = new LocalMachine(place);
+                Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress(machine.address(), 0));
             try (Socket caller = new Socket(machine.address(), machine.relay(notListening.getLocalPort(), 1))) {
                 assertThat(caller.getInputStream().read()).isEqualTo(-1);

@@ -33,10 +33,18 @@ class SharedSyncProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0, 0, 110", "3, 0, 0, 120", "3, 1, 0, 2000120", "3, 0, 5, 120", "2, 1, 5, 12000120", "4, 1, 5, 2000120"})
+    @CsvSource({
+        "1, 0, 0, 110",
+        "3, 0, 0, 120",
+        "3, 1, 0, 2000120",
+        "3, 0, 5, 120",
+        "2, 1, 5, 12000120",
+        "4, 1, 5, 2000120"
+    })
     void shouldWaitOnlyForTheNearestMajority(final int nodes, final int delayMs, final int slowMs, final long limitNs) {
         final Topology topology = new Topology(nodes, delayMs, slowMs, List.of(), List.of());
 
-        assertThat(CommitLimit.of(10, 100, 0, topology.addedRoundTripsNs()).ownDiskNs()).isEqualTo(limitNs);
+        assertThat(CommitLimit.of(10, 100, 0, topology.addedRoundTripsNs()).ownDiskNs())
+                .isEqualTo(limitNs);
     }
 }

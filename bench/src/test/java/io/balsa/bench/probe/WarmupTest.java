@@ -15,7 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WarmupTest {
     /** Plays a warm-up in which the processes use one processor. Both functions take the number of a slice. */
-    private static WarmupRecord play(final double least, final double limit, final IntUnaryOperator rate, final IntUnaryOperator compilerPercent) {
+    private static WarmupRecord play(
+            final double least,
+            final double limit,
+            final IntUnaryOperator rate,
+            final IntUnaryOperator compilerPercent) {
         ProcessUse use = new ProcessUse(7_000_000_000L, 5_000_000_000L);
         final Warmup warmup = new Warmup(least, limit, use);
         for (int slice = 0; !warmup.isOver(); slice++) {
@@ -27,12 +31,14 @@ class WarmupTest {
 
     @Test
     void shouldWaitForTheCompilerWhenTheRateIsLevel() {
-        assertThat(play(12, 0, slice -> slice < 40 ? 500 : 1_000, slice -> slice < 40 ? 40 : 0)).isEqualTo(new WarmupRecord(50, 41.0, 16.0, null));
+        assertThat(play(12, 0, slice -> slice < 40 ? 500 : 1_000, slice -> slice < 40 ? 40 : 0))
+                .isEqualTo(new WarmupRecord(50, 41.0, 16.0, null));
     }
 
     @Test
     void shouldWaitForTheRateWhenThereIsNoCompiler() {
-        assertThat(play(12, 0, slice -> 100 * Math.min(20, slice + 1), slice -> 0)).isEqualTo(new WarmupRecord(27, 18.0, 0.0, null));
+        assertThat(play(12, 0, slice -> 100 * Math.min(20, slice + 1), slice -> 0))
+                .isEqualTo(new WarmupRecord(27, 18.0, 0.0, null));
     }
 
     @Test
@@ -65,6 +71,8 @@ class WarmupTest {
     }
 
     private static Path stat(final Path folder, final String name, final int ticks) throws IOException {
-        return Files.writeString(Files.createDirectories(folder).resolve("stat"), "7 (" + name + ") S" + " 5".repeat(10) + " " + (ticks - 1) + " 1 5 5");
+        return Files.writeString(
+                Files.createDirectories(folder).resolve("stat"),
+                "7 (" + name + ") S" + " 5".repeat(10) + " " + (ticks - 1) + " 1 5 5");
     }
 }

@@ -92,6 +92,20 @@ class LastRunTest {
     }
 
     @Test
+    void shouldCompareTheTimeToFullSpeedOnlyWhenTheWarmUpHasSettled() throws IOException {
+        assertThat(LastRun.before(now).words("warmup.full-speed")).contains("like the last run");
+
+        change(earlier, run -> ((ObjectNode) run.at("/cluster/warmup"))
+                .putNull("fullSpeedSeconds")
+                .put("remark", "limit"));
+
+        assertThat(LastRun.before(now).words("warmup.full-speed")).isEmpty();
+        final Validity validity = Validity.of(earlier.readRun());
+        assertThat(validity.standing()).isEqualTo("VALID, BUT THE CODE MAY BE COLD");
+        assertThat(validity.reasons()).containsExactly("limit");
+    }
+
+    @Test
     void shouldReportNoDifferenceWhenItIsTheFirstRun() throws IOException {
         assertThat(LastRun.before(earlier).words(METRIC)).isEmpty();
     }
