@@ -94,6 +94,8 @@ public final class DetailProfiler implements InternalProfiler {
         }
         if (benchmark.getMeasurement().getCount() >= MANY_ITERATIONS) {
             levels.remove(Level.Trial);
+        } else if (benchmark.getWarmup().getCount() == 0) {
+            levels.add(Level.Trial); // The first iteration constructs the states, which JMH does not time either.
         }
         if (levels.isEmpty()) {
             return Fixtures.NONE;

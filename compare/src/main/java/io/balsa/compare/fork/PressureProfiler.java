@@ -48,6 +48,9 @@ public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: how often the benchmark's threads slept, per operation. */
     public static final String SLEEPS = "sleeps";
 
+    /** Name of the result: how long the JIT compilers ran or waited for a processor, in ns. */
+    static final String COMPILING = "compiling";
+
     /** Text that appears in the name of every thread that runs the benchmark. */
     private static final String WORKER = "-jmh-worker-";
 
@@ -101,6 +104,8 @@ public final class PressureProfiler implements InternalProfiler {
         results.add(scalar(CPU, given.stream().mapToDouble(ns -> (double) ns[0]).sum() / operations));
         results.add(
                 scalar(QUEUED, given.stream().mapToDouble(ns -> (double) ns[1]).sum() / operations));
+        results.add(scalar(
+                COMPILING, given.stream().mapToDouble(ns -> (double) ns[2]).sum()));
         results.add(scalar(SLEEPS, sleeps / operations));
         results.add(scalar(STEAL, steal));
         if (cpuStallUs != NOT_TOLD) {
@@ -140,7 +145,7 @@ public final class PressureProfiler implements InternalProfiler {
         return all;
     }
 
-    /** Returns how long a thread ran, unless it is a compiler, and how long it waited for a processor, if it runs the benchmark. */
+    /** Returns what a thread has added to {@link #CPU}, {@link #QUEUED} and {@link #COMPILING}, in ns. */
     private static long[] schedule(final Path task, final BenchmarkParams benchmark) {
         try {
             // Linux keeps only the first 15 bytes of a name.
@@ -148,12 +153,14 @@ public final class PressureProfiler implements InternalProfiler {
             final boolean isWorker = name.contains(WORKER) || (benchmark.getBenchmark() + WORKER).startsWith(name);
             final String[] fields =
                     Files.readString(task.resolve("schedstat")).strip().split(" ", -1);
-            return new long[] {
-                name.contains("CompilerThre") ? 0 : Long.parseLong(fields[0]), isWorker ? Long.parseLong(fields[1]) : 0
-            };
+            final long ranNs = Long.parseLong(fields[0]);
+            final long queuedNs = Long.parseLong(fields[1]);
+            return name.contains("CompilerThre")
+                    ? new long[] {0, 0, ranNs + queuedNs}
+                    : new long[] {ranNs, isWorker ? queuedNs : 0, 0};
         } catch (final IOException e) {
             // The thread has ended since the list was read.
-            return new long[2];
+            return new long[3];
         }
     }
 

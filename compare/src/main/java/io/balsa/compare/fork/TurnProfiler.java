@@ -95,8 +95,13 @@ public final class TurnProfiler implements InternalProfiler {
         compiledMs = compiler != null && compiler.isCompilationTimeMonitoringSupported()
                 ? compiler.getTotalCompilationTime()
                 : 0;
-        settling.add(result.getPrimaryResult().getScore(), (System.nanoTime() - startNs) / NS_PER_MS, (double)
-                (compiledMs - beforeMs));
+        // The JVM counts a compilation only when it ends. Linux also shows a long one that is still running.
+        final double runningNs =
+                result.getRawSecondaryResults().get(DetailProfiler.OWN + PressureProfiler.COMPILING).stream()
+                        .mapToDouble(one -> one.getScore())
+                        .sum();
+        final double compilingMs = Math.max((double) (compiledMs - beforeMs), runningNs / NS_PER_MS);
+        settling.add(result.getPrimaryResult().getScore(), (System.nanoTime() - startNs) / NS_PER_MS, compilingMs);
         return iterations == warmup.getCount() && !settling.isSettled();
     }
 
