@@ -4,6 +4,7 @@ import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.StartedArm;
 import io.balsa.bench.turns.Turn;
+import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.verdict.LoadFigure;
@@ -70,8 +71,9 @@ final class StartTurns {
         final double cpuNs = turns.stream().mapToDouble(Turn::cpuNs).sum();
         details.put(Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
         arm.stages(turns).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
+        final Map<String, Double> percentiles = new LinkedHashMap<>();
         for (final Percentile percentile : Percentile.values()) {
-            details.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));
+            percentiles.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));
         }
         return new ForkRecord(
                 ForkRecord.SCHEMA_VERSION,
@@ -86,9 +88,9 @@ final class StartTurns {
                 seconds,
                 List.of(),
                 turns.stream().map(StartTurns::iteration).toList(),
-                details,
+                percentiles,
                 LatencyHistogram.encode(latencies),
-                null);
+                null, new ForkDetails(List.of(), Map.of(), details, ForkDetails.Fixtures.NONE, false, List.of()));
     }
 
     /** A turn in which the cluster stalled counts as one command per second. */

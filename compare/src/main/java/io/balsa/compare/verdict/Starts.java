@@ -51,13 +51,13 @@ public final class Starts {
 
     /** Returns a value of a start that explains the verdicts, but gets none itself. */
     public static Optional<Double> detail(final ForkRecord start, final String name) {
-        return Optional.ofNullable(start.percentiles().get(name));
+        return Optional.ofNullable(start.details().counters().get(name));
     }
 
     /** Returns the mean time in each stage, in the order of the stages. */
     public static Map<String, Double> stages(final List<ForkRecord> starts) {
         return starts.stream()
-                .flatMap(start -> start.percentiles().entrySet().stream())
+                .flatMap(start -> start.details().counters().entrySet().stream())
                 .filter(detail -> detail.getKey().startsWith(STAGE))
                 .collect(Collectors.groupingBy(
                         detail -> detail.getKey().substring(STAGE.length()),

@@ -10,6 +10,7 @@ import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Quantity;
+import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -144,6 +145,9 @@ record Benchmark(
 
     /** Returns a row for each counter of the benchmark: its name, its median in each arm, and the change. */
     List<List<String>> counters() {
+        if (Starts.areIn(forks)) {
+            return List.of(); // LoadSection shows those of a cluster.
+        }
         return forks.stream()
                 .flatMap(fork -> fork.details().counters().keySet().stream())
                 .distinct()

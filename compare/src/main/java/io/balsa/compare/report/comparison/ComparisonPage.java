@@ -73,7 +73,7 @@ public final class ComparisonPage {
         final String kind =
                 switch (record.kind()) {
                     case BRANCHES -> comparison.hasClusters() ? "two clusters that took turns" : "two commits, whose forks took turns";
-                    case SELF -> "a build compared with itself; the forks took turns";
+                    case SELF -> "a build compared with itself; the " + (comparison.hasClusters() ? "clusters" : "forks") + " took turns";
                     case BASELINE -> "compared with saved forks of an earlier session";
                 };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "
