@@ -43,7 +43,9 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which packages may depend on each other, and which may access files, sockets and threads. */
 class ArchitectureTest {
@@ -187,6 +189,30 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.balsa.node"));
+    }
+
+    /** In {@code client} and {@code kv}, the top package has both the API's entry points and its values, so it is left out. */
+    @ParameterizedTest
+    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)"})
+    void shouldHaveNoCyclesBetweenSubpackages(final String pattern) {
+        check(slices().matching("io.balsa." + pattern).should().beFreeOfCycles());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apply.*, apply",
+        "kv.store.., kv",
+        "kv, kv.tools..",
+        "kv.machine, kv.tools..",
+        "kv.protocol, kv.tools.."
+    })
+    void shouldNotUseAHigherLayer(final String lower, final String higher) {
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.balsa." + lower)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.balsa." + higher));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;

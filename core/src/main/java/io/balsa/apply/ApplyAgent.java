@@ -1,5 +1,10 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.call.ResponseBuffer;
+import io.balsa.apply.call.RunningCall;
+import io.balsa.apply.call.ServiceCall;
+import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;

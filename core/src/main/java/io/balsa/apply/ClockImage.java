@@ -1,5 +1,8 @@
 package io.balsa.apply;
 
+import io.balsa.apply.timer.PagedArray;
+import io.balsa.apply.timer.TimerBuckets;
+import io.balsa.apply.timer.TimerQueue;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import java.io.IOException;

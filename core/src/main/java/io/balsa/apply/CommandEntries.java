@@ -1,5 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;

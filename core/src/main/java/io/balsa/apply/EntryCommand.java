@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.BorrowedViews;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateMachine;
 import org.agrona.DirectBuffer;

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import org.agrona.DirectBuffer;

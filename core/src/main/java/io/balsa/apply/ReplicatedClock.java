@@ -1,5 +1,8 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.timer.PagedArray;
+import io.balsa.apply.timer.TimerQueue;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateMachine;

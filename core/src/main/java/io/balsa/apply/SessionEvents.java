@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.StateHash;
 import java.util.Objects;

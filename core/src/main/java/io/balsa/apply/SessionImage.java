@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.timer.PagedArray;
 import io.balsa.client.ResponseStatus;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;

@@ -1,5 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;

@@ -1,5 +1,8 @@
 package io.balsa.client;
 
+import io.balsa.client.request.CallbackRequest;
+import io.balsa.client.request.FutureRequest;
+import io.balsa.client.request.RequestPool;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.link.SendBuffer;
 import java.util.Properties;

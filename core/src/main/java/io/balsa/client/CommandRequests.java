@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import io.balsa.client.request.OutstandingRequests;
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;

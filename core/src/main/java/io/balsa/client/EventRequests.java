@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.EventBatch;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;

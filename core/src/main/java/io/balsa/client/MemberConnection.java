@@ -1,5 +1,14 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.ClusterIdentity;
+import io.balsa.client.connection.LeaderSearch;
+import io.balsa.client.connection.MemberList;
+import io.balsa.client.connection.MessageReader;
+import io.balsa.client.connection.NodeConnection;
+import io.balsa.client.connection.NodeProblems;
+import io.balsa.client.connection.SilenceTimer;
+import io.balsa.client.connection.WrongPort;
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
@@ -305,7 +314,7 @@ final class MemberConnection implements AutoCloseable {
             // Give up only if all other members also failed with a WrongPort. Another member may still accept this
             // client, for example while a cluster turns TLS on or off.
             final MemberAddress node = Objects.requireNonNull(address);
-            onRefused(wrong.isFinalFor(config) && problems.areWrongPorts(config.members(), node), wrong.text());
+            onRefused(wrong.isFinal(config.isPlain()) && problems.areWrongPorts(config.members(), node), wrong.text());
             problems.markWrongPort(node);
         } else {
             messages.read();

@@ -1,5 +1,9 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.ClusterIdentity;
+import io.balsa.client.request.OutstandingRequests;
+import io.balsa.client.request.QueryWindow;
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import java.nio.channels.Selector;
 import org.agrona.DirectBuffer;

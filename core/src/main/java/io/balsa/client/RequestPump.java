@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import io.balsa.client.request.Request;
+import io.balsa.client.request.RequestQueue;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.link.SendBuffer;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;

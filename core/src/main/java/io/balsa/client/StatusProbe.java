@@ -1,5 +1,9 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.MemberList;
+import io.balsa.client.connection.NodeConnection;
+import io.balsa.client.connection.WrongPort;
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;

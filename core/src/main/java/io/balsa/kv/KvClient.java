@@ -512,19 +512,7 @@ public final class KvClient implements AutoCloseable {
         if (operation != KvRequestLayout.SCAN) {
             checkKey(key);
         }
-        final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + key.length + value.length];
-        KvRequestEncoder.encode(
-                new UnsafeBuffer(request),
-                0,
-                operation,
-                argument,
-                new UnsafeBuffer(key),
-                0,
-                key.length,
-                new UnsafeBuffer(value),
-                0,
-                value.length);
-        return request;
+        return KvRequestEncoder.encode(operation, argument, key, value);
     }
 
     private static byte[] checkKey(final byte[] key) {

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
-import io.balsa.apply.RunningCall;
-import io.balsa.apply.ServiceCall;
+import io.balsa.apply.call.RunningCall;
+import io.balsa.apply.call.ServiceCall;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongConsumer;

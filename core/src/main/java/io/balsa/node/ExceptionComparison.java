@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.ThrownExceptions;
+import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.ServiceCall;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.ServiceCall;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.Role;
 import io.balsa.log.LogSyncAgent;

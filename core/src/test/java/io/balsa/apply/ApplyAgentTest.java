@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;

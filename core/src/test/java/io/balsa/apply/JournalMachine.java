@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.ApplyException;

@@ -3,6 +3,8 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.timer.PagedArray;
 import io.balsa.client.EgressRing;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;

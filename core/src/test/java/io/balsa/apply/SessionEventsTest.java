@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;

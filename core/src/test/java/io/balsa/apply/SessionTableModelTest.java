@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.MemorySnapshot;

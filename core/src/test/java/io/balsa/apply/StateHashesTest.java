@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;

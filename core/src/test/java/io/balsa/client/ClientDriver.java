@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Steps a {@link PipelinedClient} together with a {@link FakeCluster}. Each step advances the time a little. */
-final class ClientDriver implements AutoCloseable {
+public final class ClientDriver implements AutoCloseable {
     private static final long STEP_MICROS = 10;
 
     private final FakeCluster cluster;
@@ -15,12 +15,12 @@ final class ClientDriver implements AutoCloseable {
     private final ManualClock clock = new ManualClock();
     private @Nullable PipelinedClient client;
 
-    ClientDriver(final FakeCluster cluster, final ReplyHandler replies) {
+    public ClientDriver(final FakeCluster cluster, final ReplyHandler replies) {
         this.cluster = cluster;
         this.replies = replies;
     }
 
-    ManualClock clock() {
+    public ManualClock clock() {
         return clock;
     }
 
@@ -39,7 +39,7 @@ final class ClientDriver implements AutoCloseable {
         return connect(ClientConfig.of(cluster.members()));
     }
 
-    PipelinedClient connect(final ClientConfig config) {
+    public PipelinedClient connect(final ClientConfig config) {
         final PipelinedClient opened = open(config);
         runUntil(opened::isConnected);
         return opened;
@@ -50,13 +50,13 @@ final class ClientDriver implements AutoCloseable {
         return client().offerCommand(new UnsafeBuffer(bytes), 0, bytes.length);
     }
 
-    long query(final String text) {
+    public long query(final String text) {
         final byte[] bytes = FakeCluster.bytes(text);
         return client().offerQuery(new UnsafeBuffer(bytes), 0, bytes.length);
     }
 
     /** Polls the client without advancing the time. */
-    void pollOnce() {
+    public void pollOnce() {
         client().poll();
     }
 
@@ -67,7 +67,7 @@ final class ClientDriver implements AutoCloseable {
         }
     }
 
-    void runUntil(final BooleanSupplier condition) {
+    public void runUntil(final BooleanSupplier condition) {
         cluster.runUntil(this::stepClient, condition);
     }
 

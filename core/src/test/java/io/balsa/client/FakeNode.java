@@ -61,7 +61,7 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     /** Whether its state is too old for queries with a maximum age. */
     boolean stale;
     /** If true, the node applies commands but does not answer the client. */
-    boolean mute;
+    public boolean mute;
     /** If true, the node applies commands, but sends the answers only with {@link #answerNow}, like a leader whose followers are slow. */
     boolean slow;
 
@@ -78,10 +78,9 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     /** Number of answered queries. */
     public int queries;
     /** Number of received queries, answered or not. */
-    int queriesTaken;
+    public int queriesTaken;
     /** If not null, the answer to all queries. */
-    @Nullable
-    UnsafeBuffer fixedAnswer;
+    public @Nullable UnsafeBuffer fixedAnswer;
     /** Number of status replies. */
     public int statusReplies;
     /** Number of requested snapshots. */

@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.Replies.Told;
+import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientHelloDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;

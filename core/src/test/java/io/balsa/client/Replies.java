@@ -8,12 +8,12 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 
 /** Collects the results from a {@link PipelinedClient}, and fails if a request gets two. */
-final class Replies implements ReplyHandler {
+public final class Replies implements ReplyHandler {
     /** A reply. */
-    record Told(ResponseStatus status, String body) {}
+    public record Told(ResponseStatus status, String body) {}
 
     final Map<Long, Told> commands = new HashMap<>();
-    final Map<Long, Told> queries = new HashMap<>();
+    public final Map<Long, Told> queries = new HashMap<>();
 
     /** Sequences of commands in the order of their results. */
     final List<Long> order = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.request.FutureRequest;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.List;

@@ -6,10 +6,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A thread whose call waits for room in a {@link RequestQueue}. */
-record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
+/** A thread whose call waits for room in a {@link io.balsa.client.request.RequestQueue}. */
+public record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
     /** Starts the call, and returns when it waits. */
-    static <T> WaitingCaller<T> start(final Callable<T> callable) {
+    public static <T> WaitingCaller<T> start(final Callable<T> callable) {
         final FutureTask<T> call = new FutureTask<>(callable);
         final Thread thread = new Thread(call);
         thread.setDaemon(true);
@@ -23,7 +23,7 @@ record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
         return new WaitingCaller<>(thread, call);
     }
 
-    T result() throws InterruptedException, ExecutionException, TimeoutException {
+    public T result() throws InterruptedException, ExecutionException, TimeoutException {
         return call.get(1, TimeUnit.MINUTES);
     }
 }

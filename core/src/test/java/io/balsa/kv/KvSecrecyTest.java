@@ -73,8 +73,8 @@ final class KvSecrecyTest {
     private byte[] query() {
         return switch (random.nextInt(8)) {
             case 0 -> KvState.toQuery();
-            case 1 -> plain(KvRequestLayout.GET, key(), new byte[0]);
-            case 2 -> plain(KvRequestLayout.SCAN, Arrays.copyOf(key(), random.nextInt(2)), key());
+            case 1 -> KvRequestEncoder.encode(KvRequestLayout.GET, 0, key(), new byte[0]);
+            case 2 -> KvRequestEncoder.encode(KvRequestLayout.SCAN, 0, Arrays.copyOf(key(), random.nextInt(2)), key());
             case 3 -> KvChanges.toQuery(range(), random.nextInt(50), 0, random.nextBoolean());
             case 4 ->
                 KvTxn.create().when(condition()).then(read()).orElse(read()).toQuery();
@@ -87,7 +87,7 @@ final class KvSecrecyTest {
             return transaction().toCommand();
         }
         final int operation = random.nextInt(KvRequestLayout.PUT, KvRequestLayout.DELETE_IF_VALUE + 1);
-        return plain(operation, key(), random.nextBoolean() ? value() : new byte[0]);
+        return KvRequestEncoder.encode(operation, 0, key(), random.nextBoolean() ? value() : new byte[0]);
     }
 
     private KvTxn transaction() {
@@ -141,22 +141,6 @@ final class KvSecrecyTest {
 
     private <T> T pick(final T[] choices) {
         return choices[random.nextInt(choices.length)];
-    }
-
-    private static byte[] plain(final int operation, final byte[] key, final byte[] value) {
-        final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + key.length + value.length];
-        KvRequestEncoder.encode(
-                new UnsafeBuffer(request),
-                0,
-                operation,
-                0,
-                new UnsafeBuffer(key),
-                0,
-                key.length,
-                new UnsafeBuffer(value),
-                0,
-                value.length);
-        return request;
     }
 
     private static final class Store {

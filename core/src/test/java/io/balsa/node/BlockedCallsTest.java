@@ -2,8 +2,8 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.apply.RunningCall;
-import io.balsa.apply.ServiceCall;
+import io.balsa.apply.call.RunningCall;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.ManualClock;

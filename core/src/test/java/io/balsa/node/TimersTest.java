@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
@@ -142,12 +143,7 @@ class TimersTest {
                 throw new IOException("no space left");
             }
         });
-        final Environment environment = new MachineEnvironment(disk, SystemNanoClock.INSTANCE) {
-            @Override
-            public long timeMs() {
-                return timeMs.addAndGet(1_000);
-            }
-        };
+        final Environment environment = withTime(disk, () -> timeMs.addAndGet(1_000));
         final NodeConfig config = SmallNode.config()
                 .clusterId(42)
                 .nodeId(1)
@@ -181,12 +177,7 @@ class TimersTest {
         final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
         final Disk disk =
                 WatchedDisk.of((operation, file) -> Spin.until(() -> !operation.equals("force") || !isStalled.get()));
-        final Environment environment = new MachineEnvironment(disk, SystemNanoClock.INSTANCE) {
-            @Override
-            public long timeMs() {
-                return timeMs.addAndGet(1_000);
-            }
-        };
+        final Environment environment = withTime(disk, () -> timeMs.addAndGet(1_000));
         final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
                 .set(NodeSetting.UNCOMMITTED_MAX, 3)
                 .build();
@@ -224,13 +215,7 @@ class TimersTest {
     void shouldSetTheClockOnlyAsOftenAsTheStateMachineNeeds() {
         final Codecs<byte[], byte[], Long> codecs = new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.LONG);
         final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
-        final Environment environment =
-                new MachineEnvironment(WatchedDisk.of((operation, file) -> {}), SystemNanoClock.INSTANCE) {
-                    @Override
-                    public long timeMs() {
-                        return timeMs.addAndGet(10);
-                    }
-                };
+        final Environment environment = withTime(WatchedDisk.of((operation, file) -> {}), () -> timeMs.addAndGet(10));
         final NodeConfig config =
                 config(List.of(LocalCluster.membersOnFreePorts(1)), 1).build();
         try (RaftNode node = RaftNode.launch(environment, config, new Times(codecs, 1_000), FatalErrorPolicy.log());
@@ -251,12 +236,7 @@ class TimersTest {
     @Test
     void shouldKeepSettingTheClockWhileManyLeasesEnd() {
         final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
-        final Environment environment = new MachineEnvironment(new SimDisk(), SystemNanoClock.INSTANCE) {
-            @Override
-            public long timeMs() {
-                return timeMs.get();
-            }
-        };
+        final Environment environment = withTime(new SimDisk(), timeMs::get);
         final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
                 .set(NodeSetting.APPLY_BATCH, 1)
                 .build();
@@ -378,5 +358,14 @@ class TimersTest {
         public void load(final byte[] state) {
             // There is no state.
         }
+    }
+
+    private static Environment withTime(final Disk disk, final LongSupplier timeMs) {
+        return new MachineEnvironment(disk, SystemNanoClock.INSTANCE) {
+            @Override
+            public long timeMs() {
+                return timeMs.getAsLong();
+            }
+        };
     }
 }

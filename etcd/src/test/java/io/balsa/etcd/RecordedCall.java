@@ -35,8 +35,9 @@ final class RecordedCall<A> implements ApiCall<A> {
     }
 
     @Override
-    public void send(final A answer) {
+    public synchronized void send(final A answer) {
         answers.add(answer);
+        notifyAll();
     }
 
     @Override
@@ -52,5 +53,12 @@ final class RecordedCall<A> implements ApiCall<A> {
     @Override
     public boolean isReady(final long bytes) {
         return isReady;
+    }
+
+    synchronized A awaitAnswer(final int index) throws InterruptedException {
+        while (answers.size() <= index) {
+            wait();
+        }
+        return answers.get(index);
     }
 }

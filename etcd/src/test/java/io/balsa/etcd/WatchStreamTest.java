@@ -9,14 +9,10 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvState;
-import io.grpc.Status;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +33,7 @@ final class WatchStreamTest {
                             store.query(KvState.toQuery(), ReadMode.LOCAL).join())
                     .revision();
             final long before = revision.getAsLong();
-            final Answers call = new Answers(new LinkedBlockingQueue<>());
+            final RecordedCall<WatchResponse> call = new RecordedCall<>();
             final StoreAccess overtaken = new Overtaken(store, () -> client.put(KEY, KEY));
             final WatchStream stream = new WatchStream(
                     call, overtaken, source, revision, new Headers(node.node(), revision), 1 << 20, ended -> {});
@@ -45,8 +41,9 @@ final class WatchStreamTest {
             stream.onRequest(new WatchRequest(
                     new WatchCreateRequest(KEY, new byte[0], 0, false, List.of(), false, 0, false), null, null));
 
-            assertThat(call.sent().take().header().revision()).isEqualTo(before);
-            assertThat(call.sent().take().events()).hasSize(1);
+            assertThat(call.awaitAnswer(0).header().revision()).isEqualTo(before);
+            assertThat(call.awaitAnswer(1).events()).hasSize(1);
+            assertThat(call.result).isNotDone();
         }
     }
 
@@ -61,38 +58,6 @@ final class WatchStreamTest {
         public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
             write.run();
             return CompletableFuture.completedFuture(store.query(query, mode).join());
-        }
-    }
-
-    private record Answers(BlockingQueue<WatchResponse> sent) implements ApiCall<WatchResponse> {
-        @Override
-        public @Nullable String token() {
-            return null;
-        }
-
-        @Override
-        public boolean needsLeader() {
-            return false;
-        }
-
-        @Override
-        public void send(final WatchResponse answer) {
-            sent.add(answer);
-        }
-
-        @Override
-        public void end(final Status status) {
-            throw status.asRuntimeException();
-        }
-
-        @Override
-        public boolean isCancelled() {
-            return false;
-        }
-
-        @Override
-        public boolean isReady(final long bytes) {
-            return true;
         }
     }
 }

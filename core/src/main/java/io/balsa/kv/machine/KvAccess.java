@@ -313,8 +313,6 @@ public final class KvAccess {
     }
 
     private byte[] value() {
-        final byte[] value = new byte[request.valueLength()];
-        request.buffer().getBytes(request.valueOffset(), value);
-        return value;
+        return KvCallers.bytes(request.buffer(), request.valueOffset(), request.valueLength());
     }
 }

@@ -4,11 +4,13 @@ import static io.balsa.kv.protocol.KvRequestLayout.HEADER_LENGTH;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes requests in the format of {@link KvRequestLayout}, and returns their length in bytes.
+ * Encodes requests in the format of {@link KvRequestLayout}.
  *
- * <p>The methods do not check the lengths of key and value, because the store rejects invalid requests. They do not allocate.
+ * <p>The methods do not check the lengths of key and value, because the store rejects invalid requests. Those with a target
+ * buffer do not allocate, and return the length of the request in bytes.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
@@ -35,6 +37,23 @@ public final class KvRequestEncoder {
         target.putBytes(targetOffset + HEADER_LENGTH, key, keyOffset, keyLength);
         target.putBytes(targetOffset + HEADER_LENGTH + keyLength, value, valueOffset, valueLength);
         return HEADER_LENGTH + keyLength + valueLength;
+    }
+
+    /** Encodes a request into a new array. */
+    public static byte[] encode(final int operation, final long argument, final byte[] key, final byte[] value) {
+        final byte[] request = new byte[HEADER_LENGTH + key.length + value.length];
+        encode(
+                new UnsafeBuffer(request),
+                0,
+                operation,
+                argument,
+                new UnsafeBuffer(key),
+                0,
+                key.length,
+                new UnsafeBuffer(value),
+                0,
+                value.length);
+        return request;
     }
 
     /** Encodes a {@link KvRequestLayout#COMPARE_VALUE}. */

@@ -1,0 +1,168 @@
+package io.balsa.apply.call;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records for which entries the state machine has thrown exceptions, so that the node can ask whether the other replicas threw them too.
+ *
+ * <p>From an exception until {@link #confirm}, the state is <em>in doubt</em>: it may lack a change that the others have. The node then
+ * answers no query, sends no event and takes no snapshot. It also holds back the reply to the command, and applies no further entry.
+ *
+ * <p>A client that repeats a failing command must not slow the cluster down to one entry per round trip. So the entries that are already
+ * committed at a confirmation are applied and answered without a wait. Their exceptions are confirmed together.
+ *
+ * <p>Threading: as {@link io.balsa.apply.ApplyAgent#restore}. Any thread may call {@link #totalCount}.
+ */
+public final class ThrownExceptions {
+    /** Result of {@link #countIn} for entries that this node has not applied since its start, or has forgotten. */
+    public static final long UNKNOWN = -1;
+    /** Number of entries with exceptions that are remembered. */
+    private static final int KEPT = 4096;
+    /** The node waits at the latest after this many exceptions, so that the other nodes still remember the first one. */
+    private static final int MOST_IN_DOUBT = KEPT / 8;
+
+    private final AtomicLong totalCount = new AtomicLong();
+    /** A ring of the indexes of entries with exceptions. It is allocated at the first exception. */
+    private long[] indexes = {};
+    /** The number of exceptions of each entry. One entry may expire many timers. */
+    private int[] counts = {};
+
+    private int newestSlot;
+    private long forgottenIndex;
+    private long restoredIndex;
+    private long appliedIndex;
+    private boolean isCompared;
+
+    private @Nullable Exception firstInDoubt;
+    private long firstIndex;
+    /** Index up to which entries are applied although the state is in doubt. */
+    private long waitIndex;
+
+    private long doubtCount;
+    private boolean isJustConfirmed;
+
+    ThrownExceptions() {}
+
+    /** Makes exceptions put the state in doubt. The caller must then {@link #confirm} them. */
+    public void requireConfirmation() {
+        isCompared = true;
+    }
+
+    /** Records an exception for the entry that is being applied. */
+    void add(final Exception thrown) {
+        final long index = appliedIndex + 1;
+        totalCount.incrementAndGet();
+        if (!isCompared) {
+            return;
+        }
+        remember(index);
+        if (firstInDoubt == null) {
+            firstInDoubt = thrown;
+            firstIndex = index;
+            doubtCount = 0;
+        }
+        doubtCount++;
+        waitIndex = doubtCount % MOST_IN_DOUBT == 0 ? index : Math.max(waitIndex, index);
+    }
+
+    private void remember(final long index) {
+        if (indexes.length == 0) {
+            indexes = new long[KEPT];
+            counts = new int[KEPT];
+        }
+        if (indexes[newestSlot] != index) {
+            newestSlot = (newestSlot + 1) % KEPT;
+            forgottenIndex = indexes[newestSlot];
+            indexes[newestSlot] = index;
+            counts[newestSlot] = 0;
+        }
+        counts[newestSlot]++;
+    }
+
+    public void onApplied(final long index) {
+        appliedIndex = index;
+    }
+
+    /** Called when a snapshot has replaced the state. */
+    public void onRestored(final long index) {
+        appliedIndex = index;
+        restoredIndex = index;
+        firstInDoubt = null;
+    }
+
+    /** Returns whether the state machine has thrown an exception that is not confirmed yet. */
+    public boolean isInDoubt() {
+        return firstInDoubt != null;
+    }
+
+    /** Returns whether the next entry must wait for {@link #confirm}. */
+    public boolean isWaiting() {
+        return isInDoubt() && appliedIndex >= waitIndex;
+    }
+
+    /** Returns whether the node will wait after the entry that is being applied. */
+    public boolean waitsAfterEntry() {
+        return isInDoubt() && appliedIndex + 1 >= waitIndex;
+    }
+
+    /** Returns the first exception that is in doubt, or null. */
+    public @Nullable Exception first() {
+        return firstInDoubt;
+    }
+
+    /** Returns the index of the entry of {@link #first}. */
+    public long firstIndex() {
+        return firstIndex;
+    }
+
+    /** Returns the number of exceptions that are in doubt. */
+    public long doubtCount() {
+        return doubtCount;
+    }
+
+    /** Lets the node apply the entries up to an index. The state stays in doubt. */
+    public void continueTo(final long commitIndex) {
+        waitIndex = commitIndex;
+    }
+
+    /**
+     * Ends the doubt.
+     *
+     * @param commitIndex index up to which the node now applies entries without another wait
+     */
+    public void confirm(final long commitIndex) {
+        firstInDoubt = null;
+        waitIndex = commitIndex;
+        isJustConfirmed = true;
+    }
+
+    /** Returns true once after each {@link #confirm}. */
+    public boolean takeConfirmation() {
+        final boolean wasConfirmed = isJustConfirmed;
+        isJustConfirmed = false;
+        return wasConfirmed;
+    }
+
+    /** Returns the index of the last snapshot that was loaded, 0 for none. */
+    public long restoredIndex() {
+        return restoredIndex;
+    }
+
+    /** Returns the number of exceptions for a range of applied entries, including both ends, or {@link #UNKNOWN}. */
+    public long countIn(final long fromIndex, final long toIndex) {
+        if (fromIndex <= Math.max(restoredIndex, forgottenIndex)) {
+            return UNKNOWN;
+        }
+        long count = 0;
+        for (int slot = 0; slot < indexes.length; slot++) {
+            count += indexes[slot] >= fromIndex && indexes[slot] <= toIndex ? counts[slot] : 0;
+        }
+        return count;
+    }
+
+    /** Returns the number of exceptions since the start of the node. */
+    public long totalCount() {
+        return totalCount.get();
+    }
+}

@@ -1,0 +1,139 @@
+package io.balsa.client.connection;
+
+import io.balsa.link.MemberAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which node the client tries next: the node that others report as the leader. Without such a hint, the client
+ * tries each member in turn.
+ *
+ * <p>The client knows the members from its settings and from the last leader that it reached. So the client can find the cluster even if
+ * all the nodes in its settings have been replaced.
+ *
+ * <p>If a leader has just failed, other nodes often still report it as the leader. The client ignores such hints. It
+ * also ignores hints that form a cycle, such as two nodes that name each other.
+ *
+ * <p>Threading: one owner.
+ */
+public final class LeaderSearch {
+    private static final long AVOID_NS = 100_000_000L;
+    private static final long FIRST_PAUSE_NS = 10_000_000L;
+    private static final long MAX_PAUSE_NS = 50_000_000L;
+
+    /**
+     * Number of timed-out attempts after which the connect timeout doubles. It is more than two, because a single leader that hangs can
+     * make two attempts time out. That must not slow down the search for the next leader.
+     */
+    private static final int LATE_PER_DOUBLING = 3;
+
+    private static final int MOST_DOUBLINGS = 2;
+
+    private final List<MemberAddress> configured;
+    private List<MemberAddress> members;
+    private int nextMember;
+    private @Nullable MemberAddress hint;
+    private int hintsFollowed;
+    private @Nullable MemberAddress failed;
+    private long failedNs;
+    private int attempts;
+    private int lateCount;
+    private long pauseNs = FIRST_PAUSE_NS;
+
+    public LeaderSearch(final List<MemberAddress> members) {
+        configured = members;
+        this.members = members;
+    }
+
+    /** Records the address of a leader, and the members that it has reported. */
+    public void onMembers(final MemberAddress leader, final Collection<MemberAddress> others) {
+        members = Stream.of(configured, others, List.of(leader))
+                .flatMap(Collection::stream)
+                .distinct()
+                .toList();
+        nextMember %= members.size();
+    }
+
+    /**
+     * Records a hint: the leader's address, as reported by the node that the client is connected to.
+     *
+     * @return whether to connect to it at once; if false, the client waits for a new hint from the current node, or tries another member
+     */
+    public boolean onHint(final MemberAddress address, final long nowNs) {
+        final boolean dead = address.equals(failed) && nowNs - failedNs < AVOID_NS;
+        if (dead || hintsFollowed >= members.size()) {
+            return false;
+        }
+        hintsFollowed++;
+        hint = address;
+        return true;
+    }
+
+    /** Called when a node could not be reached, or stopped answering. */
+    public void onFailed(final MemberAddress address, final long nowNs) {
+        failed = address;
+        failedNs = nowNs;
+    }
+
+    /** Called when a node has not answered the handshake in time. */
+    public void onLate() {
+        lateCount = Math.min(lateCount + 1, MOST_DOUBLINGS * LATE_PER_DOUBLING);
+    }
+
+    /** Called when the leader, or a node chosen for queries, has answered the handshake. */
+    public void onWelcomed() {
+        lateCount = 0;
+    }
+
+    /**
+     * Returns the time limit for the next connection attempt. It grows if attempts keep timing out, because the nodes may be far away or
+     * busy.
+     */
+    public long connectTimeoutNs(final long firstNs) {
+        final int doublings = lateCount / LATE_PER_DOUBLING;
+        return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;
+    }
+
+    /** Called when a node has answered, but knows no leader that can be reached. */
+    public void onFruitless() {
+        hintsFollowed = 0;
+    }
+
+    /** Called when the leader was found and has answered. */
+    public void onFound() {
+        hintsFollowed = 0;
+        attempts = 0;
+        pauseNs = FIRST_PAUSE_NS;
+        failed = null;
+    }
+
+    /**
+     * Returns the time to wait before the next attempt. The client pauses only after it has tried all members, and each pause is longer
+     * than the last, up to a limit.
+     */
+    public long pauseNs() {
+        if (hint != null || attempts < members.size()) {
+            return 0;
+        }
+        attempts = 0;
+        hintsFollowed = 0;
+        final long pause = pauseNs;
+        pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
+        return pause;
+    }
+
+    /** Returns the next node to try. */
+    public MemberAddress next() {
+        final MemberAddress hinted = hint;
+        if (hinted != null) {
+            hint = null;
+            return hinted;
+        }
+        attempts++;
+        final MemberAddress member = members.get(nextMember);
+        nextMember = nextMember + 1 < members.size() ? nextMember + 1 : 0;
+        return member;
+    }
+}

@@ -1,0 +1,311 @@
+package io.balsa.client.request;
+
+import io.balsa.link.SendBuffer;
+import io.balsa.link.SocketBuffer;
+import java.nio.ByteOrder;
+import org.agrona.BitUtil;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the unanswered requests, so that they can be sent again to another leader. Each request is stored as a frame in
+ * which only the checksum is missing.
+ *
+ * <pre>
+ *   sequence    oldest            next to send               next
+ *   ------------+-----------------+--------------------------+----------
+ *               | sent            | not yet on this          | free
+ *               |                 | connection               |
+ *   ------------+-----------------+--------------------------+----------
+ *   position    head                                         tail          frames in a ring of bytes, none wraps
+ * </pre>
+ *
+ * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
+ * have executed it, or may still do so. A request may be sent several times, on different connections. If the current node rejects a
+ * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
+ * connection and for earlier connections.
+ *
+ * <p>Threading: one owner. Ownership: this object owns its memory.
+ */
+public final class OutstandingRequests {
+    /** Result of {@link #claim} if there is no room for another request. */
+    public static final int FULL = -1;
+
+    private final UnsafeBuffer buffer;
+    private final int slotMask;
+    private final long[] positions;
+    private final int[] lengths;
+    private final long[] deadlinesNs;
+    /** For each request, whether the node on the current connection may have executed it or may still execute it. */
+    private final boolean[] inDoubtHere;
+    /** For each request, whether a node on an earlier connection may have executed it or may still execute it. */
+    private final boolean[] inDoubtBefore;
+
+    private final boolean[] answered;
+    /** For each request, the connection on which it was sent; null if it is still to be sent. */
+    private final @Nullable SendBuffer[] carriers;
+
+    private long oldest;
+    private long nextToSend;
+    private long next;
+    private int unanswered;
+    private int sentCount;
+    private long tailPosition;
+
+    /**
+     * Allocates the memory.
+     *
+     * @param maxOutstanding maximum number of requests from the oldest unanswered one to the newest
+     * @param retainedBytes maximum number of bytes for their frames
+     */
+    public OutstandingRequests(final int maxOutstanding, final int retainedBytes) {
+        this(maxOutstanding, retainedBytes, 1);
+    }
+
+    /** @param firstSequence sequence of the first request */
+    public OutstandingRequests(final int maxOutstanding, final int retainedBytes, final long firstSequence) {
+        oldest = firstSequence;
+        nextToSend = firstSequence;
+        next = firstSequence;
+        buffer = new UnsafeBuffer(SocketBuffer.allocate(retainedBytes));
+        final int slots = BitUtil.findNextPositivePowerOfTwo(maxOutstanding);
+        slotMask = slots - 1;
+        positions = new long[slots];
+        lengths = new int[slots];
+        deadlinesNs = new long[slots];
+        inDoubtHere = new boolean[slots];
+        inDoubtBefore = new boolean[slots];
+        answered = new boolean[slots];
+        carriers = new SendBuffer[slots];
+    }
+
+    /** Returns the buffer that contains the frames of the requests. */
+    public MutableDirectBuffer buffer() {
+        return buffer;
+    }
+
+    /** Returns the sequence of the oldest unanswered request, or {@link #next} if there is none. */
+    public long oldest() {
+        return oldest;
+    }
+
+    /** Returns the sequence number that the next added request will get. */
+    public long next() {
+        return next;
+    }
+
+    /** Returns the number of unanswered requests. */
+    public int size() {
+        return unanswered;
+    }
+
+    /** Returns the number of unanswered requests that were sent on a connection that is still open. */
+    public int sentCount() {
+        return sentCount;
+    }
+
+    /** Returns the number of consecutive unanswered requests, starting with the oldest one. */
+    public int leadingCount() {
+        int count = 0;
+        while (isUnanswered(oldest + count)) {
+            count++;
+        }
+        return count;
+    }
+
+    int capacityBytes() {
+        return buffer.capacity();
+    }
+
+    /** Returns the number of bytes still to be sent on the current connection. */
+    public int unsentBytes() {
+        return nextToSend < next ? (int) (tailPosition - positions[slot(nextToSend)]) : 0;
+    }
+
+    /**
+     * Returns whether the next request to send is the oldest unanswered one. If so, all other requests are sent after it on this
+     * connection.
+     */
+    public boolean isOldestNext() {
+        return nextToSend == oldest && oldest < next;
+    }
+
+    /** Returns the length of a request's frame in bytes. */
+    public int length(final long sequence) {
+        return lengths[slot(sequence)];
+    }
+
+    /** Returns the offset of an unanswered request's frame in {@link #buffer}. */
+    public int offset(final long sequence) {
+        return offset(slot(sequence));
+    }
+
+    /** Sets the new length of a frame after the caller has shortened the frame. */
+    public void shorten(final long sequence, final int frameLength) {
+        lengths[slot(sequence)] = frameLength;
+    }
+
+    /**
+     * Finds room for the frame of a new request, whose sequence is {@link #next}. The caller then adds the request with {@link #commit}. If
+     * the frame is larger than the whole buffer, the request must wait until the buffer is empty. The buffer then grows.
+     *
+     * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
+     * @param window maximum number of requests from the oldest unanswered one to the new one, inclusive
+     * @return the offset for the frame, or {@link #FULL}
+     */
+    public int claim(final int frameLength, final int window) {
+        if (next - oldest >= window) {
+            return FULL;
+        }
+        if (oldest == next) {
+            tailPosition = 0;
+            if (frameLength > buffer.capacity()) {
+                buffer.wrap(SocketBuffer.allocate(frameLength));
+            }
+        }
+        final int capacity = buffer.capacity();
+        int offset = (int) (tailPosition % capacity);
+        long position = tailPosition;
+        if (capacity - offset < frameLength) {
+            position += capacity - offset;
+            offset = 0;
+        }
+        final long headPosition = oldest == next ? position : positions[slot(oldest)];
+        if (frameLength > capacity || position + frameLength - headPosition > capacity) {
+            return FULL;
+        }
+        positions[slot(next)] = position;
+        return offset;
+    }
+
+    /**
+     * Adds the request whose frame was written at the offset from {@link #claim}.
+     *
+     * @param deadlineNs deadline of the request, not earlier than the deadline of the previous request
+     */
+    public long commit(final int frameLength, final long deadlineNs) {
+        final int slot = slot(next);
+        lengths[slot] = frameLength;
+        deadlinesNs[slot] = deadlineNs;
+        inDoubtHere[slot] = false;
+        inDoubtBefore[slot] = false;
+        answered[slot] = false;
+        carriers[slot] = null;
+        tailPosition = positions[slot] + frameLength;
+        unanswered++;
+        return next++;
+    }
+
+    /**
+     * Copies unsent requests to the send buffer, oldest first. Stops when that buffer is full, or when {@link #sentCount} reaches
+     * {@code mostSent}.
+     *
+     * @return number of requests copied
+     */
+    public int pump(final SendBuffer out, final int mostSent) {
+        int count = 0;
+        while (nextToSend < next) {
+            final int slot = slot(nextToSend);
+            if (!answered[slot] && carriers[slot] == null) {
+                if (sentCount >= mostSent || !out.append(buffer, offset(slot), lengths[slot])) {
+                    return count;
+                }
+                inDoubtHere[slot] = true;
+                carriers[slot] = out;
+                sentCount++;
+                count++;
+            }
+            nextToSend++;
+        }
+        return count;
+    }
+
+    /** Sends an unanswered request on a different connection. Returns false if there is no room. */
+    public boolean move(final long sequence, final SendBuffer out) {
+        final int slot = slot(sequence);
+        final boolean isSent = out.append(buffer, offset(slot), lengths[slot]);
+        if (isSent) {
+            sentCount += carriers[slot] == null ? 1 : 0;
+            carriers[slot] = out;
+        }
+        return isSent;
+    }
+
+    /** Returns whether a request is unanswered and still to be sent. */
+    public boolean isToBeSent(final long sequence) {
+        return isUnanswered(sequence) && carriers[slot(sequence)] == null;
+    }
+
+    /** Returns whether the request was sent on the given connection, and that connection has not been lost since then. */
+    public boolean isSentOn(final SendBuffer connection, final long sequence) {
+        return carriers[slot(sequence)] == connection;
+    }
+
+    /** Replaces eight bytes in the frame of an unanswered request. */
+    public void putLong(final long sequence, final int offsetInFrame, final long value) {
+        buffer.putLong(offset(slot(sequence)) + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Marks all unanswered requests of a lost connection as unsent, so that they are sent again in order. */
+    public void rewind(final SendBuffer lost) {
+        // Check all requests, not only those before nextToSend. The loss of another connection may already have reset
+        // nextToSend to the oldest request.
+        for (long sequence = oldest; sequence < next; sequence++) {
+            final int slot = slot(sequence);
+            if (carriers[slot] == lost) {
+                sentCount -= answered[slot] ? 0 : 1;
+                carriers[slot] = null;
+                inDoubtBefore[slot] |= inDoubtHere[slot];
+                inDoubtHere[slot] = false;
+            }
+        }
+        nextToSend = oldest;
+    }
+
+    public boolean isUnanswered(final long sequence) {
+        return sequence >= oldest && sequence < next && !answered[slot(sequence)];
+    }
+
+    /** Returns whether a node may have executed the request, or may still do so. */
+    public boolean isInDoubt(final long sequence) {
+        return inDoubtHere[slot(sequence)] || inDoubtBefore[slot(sequence)];
+    }
+
+    /** Records that the node on the current connection has rejected the request. */
+    public void onRefused(final long sequence) {
+        inDoubtHere[slot(sequence)] = false;
+    }
+
+    /**
+     * Removes a request, so that it is not sent again.
+     *
+     * @return false if the request was already answered or never existed
+     */
+    public boolean onAnswered(final long sequence) {
+        if (!isUnanswered(sequence)) {
+            return false;
+        }
+        answered[slot(sequence)] = true;
+        unanswered--;
+        sentCount -= carriers[slot(sequence)] == null ? 0 : 1;
+        while (oldest < next && answered[slot(oldest)]) {
+            oldest++;
+        }
+        nextToSend = Math.max(nextToSend, oldest);
+        return true;
+    }
+
+    /** Returns the deadline of the oldest unanswered request; there must be one. */
+    public long oldestDeadlineNs() {
+        return deadlinesNs[slot(oldest)];
+    }
+
+    private int slot(final long sequence) {
+        return (int) (sequence & slotMask);
+    }
+
+    private int offset(final int slot) {
+        return (int) (positions[slot] % buffer.capacity());
+    }
+}

@@ -1,0 +1,41 @@
+package io.balsa.client.request;
+
+import java.util.Queue;
+import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
+
+/**
+ * A pool of reusable requests, so that requests with callbacks allocate nothing.
+ *
+ * <p>Threading: any thread.
+ */
+public final class RequestPool {
+    private final int requestBytes;
+    private final Queue<CallbackRequest> free;
+
+    /**
+     * Creates an empty pool.
+     *
+     * @param requestBytes largest command or query that a reusable request can hold; for a longer one, a new request is created each time
+     * @param maxRequests maximum number of requests that the pool keeps
+     */
+    public RequestPool(final int requestBytes, final int maxRequests) {
+        this.requestBytes = requestBytes;
+        free = new ManyToManyConcurrentArrayQueue<>(maxRequests);
+    }
+
+    /** Returns a request that can hold a command or query of this length. */
+    public CallbackRequest take(final int length) {
+        if (length > requestBytes) {
+            return new CallbackRequest(length, this);
+        }
+        final CallbackRequest used = free.poll();
+        return used == null ? new CallbackRequest(requestBytes, this) : used;
+    }
+
+    /** Takes back a request that is no longer in use. */
+    void give(final CallbackRequest request) {
+        if (request.capacityBytes() == requestBytes) {
+            free.offer(request);
+        }
+    }
+}
