@@ -102,7 +102,7 @@ public final class HtmlReport {
     }
 
     private static String headline(final RunRecord run, final Environment environment) {
-        return HtmlTables.escape("profile " + run.profile() + " · " + run.startedAt() + " · commit "
+        return HtmlTables.escape("profile " + run.series() + " · " + run.startedAt() + " · commit "
                 + environment.commit7() + (run.dirty() ? " with local changes" : "") + " · "
                 + Format.count(run.elapsedSeconds()) + " s · " + environment.cpuModel() + ", " + environment.cores()
                 + " cores · " + environment.dataDisk().fileSystem() + " · Java "
