@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
                     + " and uses 140 forks (JVMs) of each build. It then simulates ten-minute comparisons with"
                     + " these results, and shows how often their verdict is right.",
             "With --load, it compares two clusters, and always simulates such comparisons. The results stay in"
- + " results/comparisons. Then --record only changes the default duration to an hour.",
+                    + " results/comparisons. Then --record only changes the default duration to an hour.",
             "Exit codes: 0 done; 1 identical code got the verdict REGRESSED;"
                     + " 3 the comparison is invalid; 64 usage error."
         },
@@ -134,7 +134,12 @@ final class AaCommand implements Callable<Integer> {
         final Suite suite = Suite.find(home, comparisons);
         final LoadArm one = LoadArm.of(suite.here(Replay.ARM_A), profile, "", suite.jar());
         final SideBySide.Found found = new LoadComparison(profile, suite.environment(), comparisons, comparisons)
-                .compare(ComparisonRecord.Kind.SELF, "aa-" + one.build().commit7(), one, new LoadArm(suite.here(Replay.ARM_SAME), one.cluster()), false);
+                .compare(
+                        ComparisonRecord.Kind.SELF,
+                        "aa-" + one.build().commit7(),
+                        one,
+                        new LoadArm(suite.here(Replay.ARM_SAME), one.cluster()),
+                        false);
         final int code = ComparisonOutcome.conclude(home, found);
         replayStarts(found.directory());
         return code == Main.EXIT_UNDECIDED ? 0 : code;
@@ -144,7 +149,9 @@ final class AaCommand implements Callable<Integer> {
     static void replayStarts(final ComparisonDirectory directory) throws IOException {
         final ComparisonRecord found = directory.read();
         final List<ForkRecord> starts = directory.readForks();
-        if (found.kind() != ComparisonRecord.Kind.SELF || !Starts.areIn(starts) || found.verdicts().isEmpty()) {
+        if (found.kind() != ComparisonRecord.Kind.SELF
+                || !Starts.areIn(starts)
+                || found.verdicts().isEmpty()) {
             return;
         }
         final Replay replay = new Replay(starts, REPLAY_SEED);
@@ -154,7 +161,10 @@ final class AaCommand implements Callable<Integer> {
                 "ten-minute comparisons were simulated with these %d pairs of starts: %s of them accept identical code,"
                         + " %s report it as slower, and %s detect a slowdown of %s%n",
                 starts.stream().map(ForkRecord::block).distinct().count(),
-                Format.share(identical.notSlower()), Format.share(identical.slower()), Format.share(slowed.slower()), Format.share(LOAD_SLOWDOWN - 1));
+                Format.share(identical.notSlower()),
+                Format.share(identical.slower()),
+                Format.share(slowed.slower()),
+                Format.share(LOAD_SLOWDOWN - 1));
     }
 
     private static void tell(final Replay replay) {

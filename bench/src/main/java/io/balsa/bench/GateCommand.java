@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "Checks this work tree in four steps, in about 25 minutes. 1: the messages, copies and syncs of a request"
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
                     + " alloc). 3: no benchmark may be slower than on the target branch (bench ab)."
- + " 4: nor may a cluster under load (bench ab --load); --loads '' skips this step.",
+                    + " 4: nor may a cluster under load (bench ab --load); --loads '' skips this step.",
             "Exit codes (the worst result of the four steps counts): 0"
                     + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 usage error."
         },
@@ -44,7 +44,9 @@ final class GateCommand implements Callable<Integer> {
             description = "The target branch of the merge. Default: main.")
     private String base;
 
-    @Option(names = "--resume", description = "In steps 3 and 4, continue the latest comparison of the same two builds.")
+    @Option(
+            names = "--resume",
+            description = "In steps 3 and 4, continue the latest comparison of the same two builds.")
     private boolean resumes;
 
     @Mixin
@@ -77,8 +79,9 @@ final class GateCommand implements Callable<Integer> {
         System.out.println("4 of 4: clusters under load");
         final boolean hasLoads = LoadComparison.isWanted(settings);
         final int load = hasLoads ? load(home, profile) : 0;
-        System.out.println("gate: counters " + (counters == Main.EXIT_REGRESSION ? "CHANGED" : word(counters))
-                + ", allocation " + word(allocation) + ", time " + word(time) + (hasLoads ? ", load " + word(load) : ""));
+        System.out.println(
+                "gate: counters " + (counters == Main.EXIT_REGRESSION ? "CHANGED" : word(counters)) + ", allocation "
+                        + word(allocation) + ", time " + word(time) + (hasLoads ? ", load " + word(load) : ""));
         return IntStream.of(counters, allocation, time, load).reduce(0, ComparisonOutcome::worse);
     }
 

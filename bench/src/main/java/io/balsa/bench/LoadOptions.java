@@ -16,14 +16,19 @@ import picocli.CommandLine.Spec;
 
 /** The options for a comparison of whole clusters. */
 final class LoadOptions {
-    static final String DESCRIPTION = "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
-            + " The verdicts cover rate, p50, p99 and processor time. The default margin is the profile's turns.margin, normally 10.";
+    static final String DESCRIPTION =
+            "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
+                    + " The verdicts cover rate, p50, p99 and processor time. The default margin is the profile's turns.margin, normally 10.";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--loads", paramLabel = "LIST", description = "The loads for clusters, such as closed-16,open-5000: 16 outstanding"
-            + " commands, and 5,000 commands per second. Default: the profile's turns.loads, normally closed-256.")
+    @Option(
+            names = "--loads",
+            paramLabel = "LIST",
+            description =
+                    "The loads for clusters, such as closed-16,open-5000: 16 outstanding"
+                            + " commands, and 5,000 commands per second. Default: the profile's turns.loads, normally closed-256.")
     private @Nullable String loads;
 
     @Mixin
@@ -34,9 +39,12 @@ final class LoadOptions {
 
     /** Rejects the options of the other kind of comparison. */
     void rejectOthers(final boolean isOn) {
-        for (final String option : isOn ? List.of("--benchmark", "--flames", "--curve") : List.of("--loads", "--profile-b", "--jdk-a", "--jdk-b", "--workload", "--clients", "--service")) {
+        for (final String option : isOn
+                ? List.of("--benchmark", "--flames", "--curve")
+                : List.of("--loads", "--profile-b", "--jdk-a", "--jdk-b", "--workload", "--clients", "--service")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new ParameterException(spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");
+                throw new ParameterException(
+                        spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");
             }
         }
         if (!isOn) {
@@ -47,7 +55,8 @@ final class LoadOptions {
     /** Returns a profile with these options. */
     Profile applyTo(final Profile profile) {
         try {
-            final BenchSettings settings = loads == null ? profile.settings() : profile.settings().with(BenchSetting.TURNS_LOADS, loads);
+            final BenchSettings settings =
+                    loads == null ? profile.settings() : profile.settings().with(BenchSetting.TURNS_LOADS, loads);
             return topology.applyTo(workload.applyTo(new Profile(profile.name(), settings, profile.nodes())));
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--loads: " + e.getMessage(), e);
@@ -58,7 +67,8 @@ final class LoadOptions {
     Profile checked(final Profile given) {
         final Profile profile = applyTo(given);
         if (!LoadComparison.isWanted(profile.settings())) {
-            throw new ParameterException(spec.commandLine(), "no load to compare; name one, such as --loads closed-256");
+            throw new ParameterException(
+                    spec.commandLine(), "no load to compare; name one, such as --loads closed-256");
         }
         return profile;
     }

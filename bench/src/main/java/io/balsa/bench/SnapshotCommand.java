@@ -117,8 +117,8 @@ final class SnapshotCommand implements Callable<Integer> {
         final Environment environment = EnvironmentReader.read(home, data, nodes.jvmArguments());
         final RunDirectory files = RunDirectory.create(results, Instant.now(), profile.name(), environment.commit7());
         files.write(environment);
-        final double plannedSeconds = ClusterTurns.warmupSeconds(profile.settings())
-                + 2 * rounds * (SnapshotTurns.WARMUP_SECONDS + seconds);
+        final double plannedSeconds =
+                ClusterTurns.warmupSeconds(profile.settings()) + 2 * rounds * (SnapshotTurns.WARMUP_SECONDS + seconds);
         System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
@@ -128,7 +128,11 @@ final class SnapshotCommand implements Callable<Integer> {
         System.out.printf(
                 "%d MB of state, %s commands/s: a snapshot multiplies the p99.9 latency by %.2f (median of %d"
                         + " rounds)%n",
-                megabytes, Format.count(ratePerSecond), Parts.median(measured.rounds().stream().mapToDouble(Round::ratio).toArray()), rounds);
+                megabytes,
+                Format.count(ratePerSecond),
+                Parts.median(
+                        measured.rounds().stream().mapToDouble(Round::ratio).toArray()),
+                rounds);
         measured.remarks().forEach(System.out::println);
         return 0;
     }
@@ -145,7 +149,8 @@ final class SnapshotCommand implements Callable<Integer> {
         final List<Round> measured = new ArrayList<>();
         final SnapshotTurns loads = new SnapshotTurns(files, ratePerSecond, seconds);
         try (ClusterTurns turns = new ClusterTurns(profile.settings(), data, progress)) {
-            turns.start(List.of(new ClusterArm(profile.name(), ClusterSpec.of(profile).withNodes(nodes), List.of(), files.nodes())));
+            turns.start(List.of(new ClusterArm(
+                    profile.name(), ClusterSpec.of(profile).withNodes(nodes), List.of(), files.nodes())));
             progress.phase("put %,d MB into the store".formatted(megabytes), 0);
             turns.round(arm -> SnapshotTurns.fill(arm.cluster(), megabytes));
             turns.warmUp(List.of(loads.load("warmup")));

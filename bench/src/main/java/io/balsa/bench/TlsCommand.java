@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures what TLS costs. Puts load on three clusters, one at a time. They use plain connections, the"
                     + " JDK's TLS, and Conscrypt's TLS. Prints rate, processor time and allocation. This takes about"
- + " five minutes.",
+                    + " five minutes.",
             "Exit codes: 0 measured; 3 a load failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
@@ -123,9 +123,8 @@ final class TlsCommand implements Callable<Integer> {
 
     private TlsCost measure(final Profile profile, final Set<Encryption> kinds, final RunDirectory files)
             throws IOException, InterruptedException {
-        final double plannedSeconds = kinds.size()
-                * (ClusterTurns.warmupSeconds(profile.settings())
-                        + rounds * (LEAD_SECONDS + seconds));
+        final double plannedSeconds =
+                kinds.size() * (ClusterTurns.warmupSeconds(profile.settings()) + rounds * (LEAD_SECONDS + seconds));
         System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
@@ -141,11 +140,14 @@ final class TlsCommand implements Callable<Integer> {
                 final int number = measured.size() + 1;
                 progress.phase("round " + number + " of " + rounds, arms.size() * (LEAD_SECONDS + seconds));
                 final Map<Encryption, TlsCost.Turn> round = new EnumMap<>(Encryption.class);
-                turns.round(arm -> arm.measure(load(arm.name() + "-" + number), files).sustained())
-                        .forEach((name, turn) -> round.put(Encryption.ofArm(name), new TlsCost.Turn(
-                                turn.sent().commandsPerSecond(),
-                                turn.perCommand(turn.nodes().cpuNs()) / 1e3,
-                                turn.perCommand(turn.nodes().leaderAllocatedBytes()))));
+                turns.round(arm -> arm.measure(load(arm.name() + "-" + number), files)
+                                .sustained())
+                        .forEach((name, turn) -> round.put(
+                                Encryption.ofArm(name),
+                                new TlsCost.Turn(
+                                        turn.sent().commandsPerSecond(),
+                                        turn.perCommand(turn.nodes().cpuNs()) / 1e3,
+                                        turn.perCommand(turn.nodes().leaderAllocatedBytes()))));
                 measured.add(round);
             }
             progress.finish();

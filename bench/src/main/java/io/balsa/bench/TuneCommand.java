@@ -71,15 +71,22 @@ final class TuneCommand implements Callable<Integer> {
             description = {
                 "What to improve. throughput: commands per second when many commands are outstanding;"
                         + " p99.9: the 99.9th percentile of the response time at a fixed rate; cpu:"
-                        + " processor time per command at that rate; balanced: all three; p99: the 99th percentile at that rate," + " even if it costs throughput or processor time. Default: balanced, or p99 with --p99."
+                        + " processor time per command at that rate; balanced: all three; p99: the 99th percentile at that rate,"
+                        + " even if it costs throughput or processor time. Default: balanced, or p99 with --p99."
             })
     private @Nullable String objective;
 
-    @Option(names = "--rate", paramLabel = "N", description = "The fixed rate, per second. Default: 30%% of the throughput.")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "The fixed rate, per second. Default: 30%% of the throughput.")
     private @Nullable Integer rate;
 
-    @Option(names = "--p99", paramLabel = "MS", description = "The goal for the 99th percentile at --rate, in milliseconds."
-            + " The exit code is then 0 if the best profile meets it, and 2 if not.")
+    @Option(
+            names = "--p99",
+            paramLabel = "MS",
+            description = "The goal for the 99th percentile at --rate, in milliseconds."
+                    + " The exit code is then 0 if the best profile meets it, and 2 if not.")
     private @Nullable Double p99Ms;
 
     @Mixin

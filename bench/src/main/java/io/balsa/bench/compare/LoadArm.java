@@ -31,10 +31,12 @@ public record LoadArm(Arm build, ClusterSpec cluster) {
      *
      * @param java the program {@code java}; empty for this JDK
      */
-    public static LoadArm of(final Arm build, final Profile profile, final String java, final Path ownJar) throws IOException {
+    public static LoadArm of(final Arm build, final Profile profile, final String java, final Path ownJar)
+            throws IOException {
         final ClusterSpec cluster = ClusterSpec.of(profile);
         final List<Path> classPath = List.of(harnessOf(ownJar), build.jar(), ownJar);
-        return new LoadArm(build, cluster.withProgram(cluster.program().withJava(java).withClassPath(classPath)));
+        return new LoadArm(
+                build, cluster.withProgram(cluster.program().withJava(java).withClassPath(classPath)));
     }
 
     private static Path harnessOf(final Path ownJar) throws IOException {
@@ -54,7 +56,12 @@ public record LoadArm(Arm build, ClusterSpec cluster) {
 
     /** Returns a line that is equal only for the same build with the same settings. */
     String identity() throws IOException {
-        return List.of(BuildDigest.of(build.jar()), cluster.program().java(), cluster.nodes().jvmArguments(),
-                new TreeMap<>(cluster.nodes().nodeProperties()), cluster.topology().describe()) + "\n";
+        return List.of(
+                        BuildDigest.of(build.jar()),
+                        cluster.program().java(),
+                        cluster.nodes().jvmArguments(),
+                        new TreeMap<>(cluster.nodes().nodeProperties()),
+                        cluster.topology().describe())
+                + "\n";
     }
 }

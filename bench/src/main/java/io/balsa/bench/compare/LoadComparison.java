@@ -54,7 +54,6 @@ public final class LoadComparison {
     /** Shortest time for the turns of a pair of starts. Beyond it, another start tells more than further turns do. */
     private static final double PAIR_SECONDS = 30;
 
-
     /** The profile, the workload and the topology. The history compares only loads that agree in these. */
     private final String setup;
 
@@ -71,10 +70,13 @@ public final class LoadComparison {
      * @param comparisons parent directory of all comparisons
      * @param dataPlace directory for the nodes' data
      */
-    public LoadComparison(final Profile profile, final Environment environment, final Path comparisons, final Path dataPlace) {
+    public LoadComparison(
+            final Profile profile, final Environment environment, final Path comparisons, final Path dataPlace) {
         settings = profile.settings();
         final Topology topology = Topology.of(settings);
-        setup = profile.name() + Workloads.suffix(settings.values()) + (topology.equals(Topology.DEFAULT) ? "" : ", " + topology.describe());
+        setup = profile.name()
+                + Workloads.suffix(settings.values())
+                + (topology.equals(Topology.DEFAULT) ? "" : ", " + topology.describe());
         this.environment = environment;
         this.comparisons = comparisons;
         this.dataPlace = dataPlace;
@@ -93,36 +95,63 @@ public final class LoadComparison {
      * @param resumes whether to continue the latest comparison of the same arms, if there is one
      * @throws IOException if a cluster fails; the finished starts stay in the directory
      */
-    public SideBySide.Found compare(final ComparisonRecord.Kind kind, final String words, final LoadArm armA, final LoadArm armB, final boolean resumes)
+    public SideBySide.Found compare(
+            final ComparisonRecord.Kind kind,
+            final String words,
+            final LoadArm armA,
+            final LoadArm armB,
+            final boolean resumes)
             throws IOException, InterruptedException {
         final String builds = armA.identity() + armB.identity();
         final Optional<ComparisonDirectory> earlier =
                 resumes ? ComparisonDirectory.latest(comparisons, builds, settings.values()) : Optional.empty();
         final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        final ComparisonDirectory directory =
-                earlier.isPresent() ? earlier.get() : ComparisonDirectory.create(comparisons, startedAt, words + "-load");
+        final ComparisonDirectory directory = earlier.isPresent()
+                ? earlier.get()
+                : ComparisonDirectory.create(comparisons, startedAt, words + "-load");
         final Question question = Question.ofPercent(settings.number(BenchSetting.TURNS_MARGIN))
                 .atLook(earlier.isPresent() ? directory.read().question().look() + 1 : 1);
         final List<String> remarks = earlier.isPresent() ? directory.read().remarks() : List.of();
         directory.writeBuilds(builds);
         ForkFile.dropUnfinishedLine(directory.forksFile());
-        System.out.printf("%s%s against %s under load; takes about %.0f s; results in %s%n",
+        System.out.printf(
+                "%s%s against %s under load; takes about %.0f s; results in %s%n",
                 earlier.isPresent() ? "continued: " : resumes ? "nothing to resume, so a new comparison starts: " : "",
-                armB.build().label(), armA.build().label(), seconds, directory.path());
+                armB.build().label(),
+                armA.build().label(),
+                seconds,
+                directory.path());
         final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
-            int pair = directory.readForks().stream().mapToInt(ForkRecord::block).max().orElse(-1);
+            int pair = directory.readForks().stream()
+                    .mapToInt(ForkRecord::block)
+                    .max()
+                    .orElse(-1);
             for (boolean hasNext = true; hasNext; ) {
                 pair++;
                 final double fromSeconds = progress.elapsedSeconds();
                 turns.start(List.of(cluster(armA, directory, pair), cluster(armB, directory, pair)));
                 final Map<String, Environment.Jvm> jvms = turns.round(StartedArm::jvm);
                 directory.write(new ComparisonRecord(
-                        ComparisonRecord.SCHEMA_VERSION, directory.id(), kind, startedAt.toString(), question, 0, Starts.FEWEST_PAIRS,
-                        settings.values(), describe(armA, jvms), describe(armB, jvms), List.of(), List.of(), List.of(), remarks, false));
+                        ComparisonRecord.SCHEMA_VERSION,
+                        directory.id(),
+                        kind,
+                        startedAt.toString(),
+                        question,
+                        0,
+                        Starts.FEWEST_PAIRS,
+                        settings.values(),
+                        describe(armA, jvms),
+                        describe(armB, jvms),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        remarks,
+                        false));
                 hasNext = measure(turns, loads(armA, armB), directory, pair, progress, fromSeconds);
             }
-            final ComparisonRecord found = Judgement.of(directory.read().remarking(turns.remarks()), directory.readForks(), NoiseHistory.NONE);
+            final ComparisonRecord found =
+                    Judgement.of(directory.read().remarking(turns.remarks()), directory.readForks(), NoiseHistory.NONE);
             directory.write(found);
             return new SideBySide.Found(directory, found);
         } catch (final IllegalStateException e) {
@@ -133,31 +162,46 @@ public final class LoadComparison {
     }
 
     /** Warms up and measures a pair of starts. Returns whether another pair should follow. */
-    private boolean measure(final ClusterTurns turns, final List<LoadSpec> loads, final ComparisonDirectory directory, final int pair,
-            final Progress progress, final double fromSeconds) throws IOException, InterruptedException {
+    private boolean measure(
+            final ClusterTurns turns,
+            final List<LoadSpec> loads,
+            final ComparisonDirectory directory,
+            final int pair,
+            final Progress progress,
+            final double fromSeconds)
+            throws IOException, InterruptedException {
         final Map<String, WarmupRecord> warmups = turns.warmUp(loads);
         final double warmSeconds = progress.elapsedSeconds() - fromSeconds;
         final double leftSeconds = seconds - progress.elapsedSeconds();
         final int further = Math.max(Starts.FEWEST_PAIRS - pair - 1, furtherPairs(leftSeconds, warmSeconds));
         // Even if the time is over, a pair gets enough turns. Otherwise its noise would spoil the other pairs.
-        final double loadSeconds = Math.max(Math.min(PAIR_SECONDS, warmSeconds / 4), (leftSeconds - further * warmSeconds) / (further + 1)) / loads.size();
+        final double loadSeconds =
+                Math.max(Math.min(PAIR_SECONDS, warmSeconds / 4), (leftSeconds - further * warmSeconds) / (further + 1))
+                        / loads.size();
         for (final LoadSpec load : loads) {
             final double beginSeconds = progress.elapsedSeconds();
-            progress.phase("pair %d of %d: turns of %s".formatted(pair + 1, pair + 1 + further, load.name()),
-                    loadSeconds, Math.max(seconds - beginSeconds, further * warmSeconds));
+            progress.phase(
+                    "pair %d of %d: turns of %s".formatted(pair + 1, pair + 1 + further, load.name()),
+                    loadSeconds,
+                    Math.max(seconds - beginSeconds, further * warmSeconds));
             final Map<String, StartTurns> starts = new HashMap<>();
             warmups.forEach((name, warmup) -> starts.put(name, new StartTurns(load, warmup)));
             // The order of the arms is balanced after each second round.
-            for (int round = 0; round == 0 || round % 2 == 1 || progress.elapsedSeconds() - beginSeconds < loadSeconds; round++) {
-                turns.round(arm -> Objects.requireNonNull(starts.get(arm.name())).measure(arm));
+            for (int round = 0;
+                    round == 0 || round % 2 == 1 || progress.elapsedSeconds() - beginSeconds < loadSeconds;
+                    round++) {
+                turns.round(
+                        arm -> Objects.requireNonNull(starts.get(arm.name())).measure(arm));
             }
             final List<StartTurns> both = List.copyOf(starts.values());
             both.get(0).pairWith(both.get(1));
             both.get(1).pairWith(both.get(0));
-            final double share = (warmSeconds / loads.size() + progress.elapsedSeconds() - beginSeconds) / starts.size();
+            final double share =
+                    (warmSeconds / loads.size() + progress.elapsedSeconds() - beginSeconds) / starts.size();
             final AtomicInteger order = new AtomicInteger(directory.readForks().size());
             for (final ForkRecord start : turns.round(arm -> Objects.requireNonNull(starts.get(arm.name()))
-                    .toRecord(arm, setup, pair, order.getAndIncrement(), share)).values()) {
+                            .toRecord(arm, setup, pair, order.getAndIncrement(), share))
+                    .values()) {
                 ForkFile.append(directory.forksFile(), start);
             }
         }
@@ -174,23 +218,40 @@ public final class LoadComparison {
         final double turnSeconds = Stream.of(arms)
                 .mapToDouble(arm -> TURN_DELAYS * arm.cluster().topology().delayMs() / 1e3)
                 .reduce(TURN_SECONDS, Math::max);
-        return Stream.of(settings.text(BenchSetting.TURNS_LOADS).split(",", -1)).map(String::strip).distinct().map(name -> {
-            final int size = Integer.parseInt(name.substring(name.indexOf('-') + 1));
-            final Arrivals arrivals = name.startsWith("open") ? LoadSpec.open(name, settings, size, turnSeconds).arrivals() : null;
-            return new LoadSpec(name, arrivals == null ? size : 0, arrivals, LEAD_SHARE * turnSeconds, turnSeconds);
-        }).toList();
+        return Stream.of(settings.text(BenchSetting.TURNS_LOADS).split(",", -1))
+                .map(String::strip)
+                .distinct()
+                .map(name -> {
+                    final int size = Integer.parseInt(name.substring(name.indexOf('-') + 1));
+                    final Arrivals arrivals = name.startsWith("open")
+                            ? LoadSpec.open(name, settings, size, turnSeconds).arrivals()
+                            : null;
+                    return new LoadSpec(
+                            name, arrivals == null ? size : 0, arrivals, LEAD_SHARE * turnSeconds, turnSeconds);
+                })
+                .toList();
     }
 
     private ClusterArm cluster(final LoadArm arm, final ComparisonDirectory directory, final int pair) {
         final String name = arm.build().name();
-        final NodeProfile nodes = StageSettings.applyTo(arm.cluster().nodes(), settings.integer(BenchSetting.STAGES_EVERY));
-        return new ClusterArm(name, arm.cluster().withNodes(nodes), List.of(), directory.path().resolve("nodes").resolve(name + "-" + (pair + 1)));
+        final NodeProfile nodes =
+                StageSettings.applyTo(arm.cluster().nodes(), settings.integer(BenchSetting.STAGES_EVERY));
+        return new ClusterArm(
+                name,
+                arm.cluster().withNodes(nodes),
+                List.of(),
+                directory.path().resolve("nodes").resolve(name + "-" + (pair + 1)));
     }
 
     private ComparisonRecord.ArmRecord describe(final LoadArm arm, final Map<String, Environment.Jvm> jvms) {
         final Arm build = arm.build();
-        return new ComparisonRecord.ArmRecord(build.name(), build.label(), environment
-                .of(build.commit(), environment.benchJvmArguments(), build.dirty())
-                .withNodes(Objects.requireNonNull(jvms.get(build.name())), arm.cluster().nodes().jvmArguments()));
+        return new ComparisonRecord.ArmRecord(
+                build.name(),
+                build.label(),
+                environment
+                        .of(build.commit(), environment.benchJvmArguments(), build.dirty())
+                        .withNodes(
+                                Objects.requireNonNull(jvms.get(build.name())),
+                                arm.cluster().nodes().jvmArguments()));
     }
 }

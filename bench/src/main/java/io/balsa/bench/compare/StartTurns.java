@@ -48,7 +48,9 @@ final class StartTurns {
             final double[] ratios = IntStream.range(0, rounds)
                     .mapToDouble(round -> Math.log1p(without(round, figure)) - Math.log1p(other.without(round, figure)))
                     .toArray();
-            details.put(Starts.TURN_VARIANCE + figure.figure(), (rounds - 1) * Variance.of(ratios).setBiased(true).getAsDouble());
+            details.put(
+                    Starts.TURN_VARIANCE + figure.figure(),
+                    (rounds - 1) * Variance.of(ratios).setBiased(true).getAsDouble());
         }
     }
 
@@ -56,7 +58,12 @@ final class StartTurns {
         final Turn turn = turns.get(round);
         if (figure == LoadFigure.PROCESSOR) {
             return (turns.stream().mapToDouble(Turn::cpuNs).sum() - turn.cpuNs())
-                    / Math.max(1, turns.stream().mapToLong(each -> each.sent().completed()).sum() - turn.sent().completed());
+                    / Math.max(
+                            1,
+                            turns.stream()
+                                            .mapToLong(each -> each.sent().completed())
+                                            .sum()
+                                    - turn.sent().completed());
         }
         final Histogram others = latencies.copy();
         others.subtract(turn.latencies());
@@ -64,12 +71,14 @@ final class StartTurns {
     }
 
     /** @param seconds this record's share of the time of its pair, with start and warm-up */
-    ForkRecord toRecord(final StartedArm arm, final String profile, final int pair, final int order, final double seconds) {
+    ForkRecord toRecord(
+            final StartedArm arm, final String profile, final int pair, final int order, final double seconds) {
         if (latencies.getTotalCount() == 0) {
             throw new IllegalStateException("no command was answered in the measured time: load=" + load.name());
         }
         final double cpuNs = turns.stream().mapToDouble(Turn::cpuNs).sum();
-        details.put(Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
+        details.put(
+                Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
         arm.stages(turns).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
         final Map<String, Double> percentiles = new LinkedHashMap<>();
         for (final Percentile percentile : Percentile.values()) {
@@ -90,7 +99,8 @@ final class StartTurns {
                 turns.stream().map(StartTurns::iteration).toList(),
                 percentiles,
                 LatencyHistogram.encode(latencies),
-                null, new ForkDetails(List.of(), Map.of(), details, ForkDetails.Fixtures.NONE, false, List.of()));
+                null,
+                new ForkDetails(List.of(), Map.of(), details, ForkDetails.Fixtures.NONE, false, List.of()));
     }
 
     /** A turn in which the cluster stalled counts as one command per second. */

@@ -76,13 +76,20 @@ public record PeersRecord(
             final WarmupRecord warmup = trial.warmup();
             if (warmup != null) {
                 times.computeIfAbsent(trial.title(), first -> new StringJoiner(", "))
-                        .add(warmup.fullSpeedSeconds() == null ? "not settled after %.0f s".formatted(warmup.seconds()) : "%.0f s".formatted(warmup.fullSpeedSeconds()));
+                        .add(
+                                warmup.fullSpeedSeconds() == null
+                                        ? "not settled after %.0f s".formatted(warmup.seconds())
+                                        : "%.0f s".formatted(warmup.fullSpeedSeconds()));
             }
-            trial.loads().stream().flatMap(load -> Stream.ofNullable(load.compilerShare())).forEach(share -> shares.merge(trial.title(), share, Math::max));
+            trial.loads().stream()
+                    .flatMap(load -> Stream.ofNullable(load.compilerShare()))
+                    .forEach(share -> shares.merge(trial.title(), share, Math::max));
         }
         final List<String> lines = new ArrayList<>();
         times.forEach((title, rounds) -> lines.add(title + ": time to full speed: " + rounds
-                + (shares.containsKey(title) ? "; compiler: up to " + Format.share(shares.get(title)) + " of a load" : "")));
+                + (shares.containsKey(title)
+                        ? "; compiler: up to " + Format.share(shares.get(title)) + " of a load"
+                        : "")));
         return lines;
     }
 

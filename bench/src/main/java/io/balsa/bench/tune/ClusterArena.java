@@ -51,13 +51,19 @@ final class ClusterArena implements Arena, AutoCloseable {
      * @param cluster the cluster of the unchanged profile
      * @param files directory for raw latencies and the output of the nodes
      */
-    ClusterArena(final SearchSpace space, final ClusterSpec cluster, final TrialLoad load, final RunDirectory files, final ClusterTurns turns) {
+    ClusterArena(
+            final SearchSpace space,
+            final ClusterSpec cluster,
+            final TrialLoad load,
+            final RunDirectory files,
+            final ClusterTurns turns) {
         this.space = space;
         this.cluster = cluster;
         this.load = load;
         this.files = files;
         this.turns = turns;
-        turns.onFailure((name, cause) -> failures.put(name, String.valueOf(cause.getMessage()).lines().findFirst().orElse("")));
+        turns.onFailure((name, cause) -> failures.put(
+                name, String.valueOf(cause.getMessage()).lines().findFirst().orElse("")));
     }
 
     /**
@@ -70,7 +76,8 @@ final class ClusterArena implements Arena, AutoCloseable {
         final LoadSpec closed = load.closed("capacity");
         turns.start(List.of(arm(closed.name(), base)));
         turns.warmUp(List.of(closed));
-        final Turn turn = turns.round(arm -> arm.measure(closed, files).sustained()).get(closed.name());
+        final Turn turn =
+                turns.round(arm -> arm.measure(closed, files).sustained()).get(closed.name());
         if (turn == null) {
             throw new IllegalStateException(failures.get(closed.name()));
         }
@@ -83,7 +90,8 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     @Override
-    public TrialRecord measure(final Phase phase, final int round, final Candidate candidate) throws IOException, InterruptedException {
+    public TrialRecord measure(final Phase phase, final int round, final Candidate candidate)
+            throws IOException, InterruptedException {
         return inTurns(phase, round, List.of(candidate)).get(0);
     }
 
@@ -92,7 +100,8 @@ final class ClusterArena implements Arena, AutoCloseable {
             throws IOException, InterruptedException {
         final List<TrialRecord> trials = new ArrayList<>();
         for (int from = 0; from < candidates.size(); from += MOST_CLUSTERS) {
-            trials.addAll(inTurns(phase, round, candidates.subList(from, Math.min(candidates.size(), from + MOST_CLUSTERS))));
+            trials.addAll(
+                    inTurns(phase, round, candidates.subList(from, Math.min(candidates.size(), from + MOST_CLUSTERS))));
         }
         return trials;
     }
@@ -104,28 +113,46 @@ final class ClusterArena implements Arena, AutoCloseable {
         candidates.forEach(candidate -> arms.add(arm("%04d".formatted(order + arms.size() + 1), candidate)));
         turns.start(arms);
         turns.warmUp(List.of(load.closed("warmup"), load.open("warmup", ratePerSecond)));
-        final Map<String, Turn> closed = turns.round(arm -> arm.measure(load.closed(arm.name() + "-closed"), files).sustained());
+        final Map<String, Turn> closed = turns.round(
+                arm -> arm.measure(load.closed(arm.name() + "-closed"), files).sustained());
         final Map<String, Figures> figures = turns.round(arm -> figures(
-                Objects.requireNonNull(closed.get(arm.name())), arm.measure(load.open(arm.name() + "-open", ratePerSecond), files)));
+                Objects.requireNonNull(closed.get(arm.name())),
+                arm.measure(load.open(arm.name() + "-open", ratePerSecond), files)));
         final double seconds = startedAt.until(Instant.now(), ChronoUnit.MILLIS) / 1e3 / arms.size();
         final List<TrialRecord> trials = new ArrayList<>();
         for (final Candidate candidate : candidates) {
             final String name = arms.get(trials.size()).name();
-            trials.add(new TrialRecord(++order, phase, round, candidate.name(), candidate.labels(),
-                    startedAt.truncatedTo(ChronoUnit.SECONDS).toString(), seconds, figures.get(name), failures.remove(name)));
+            trials.add(new TrialRecord(
+                    ++order,
+                    phase,
+                    round,
+                    candidate.name(),
+                    candidate.labels(),
+                    startedAt.truncatedTo(ChronoUnit.SECONDS).toString(),
+                    seconds,
+                    figures.get(name),
+                    failures.remove(name)));
         }
         return trials;
     }
 
     private ClusterArm arm(final String name, final Candidate candidate) {
-        return new ClusterArm(name, cluster.withNodes(space.profile(candidate)), List.of(), files.nodes().resolve(name));
+        return new ClusterArm(
+                name,
+                cluster.withNodes(space.profile(candidate)),
+                List.of(),
+                files.nodes().resolve(name));
     }
 
     private Figures figures(final Turn closed, final Turn open) {
-        final Histogram response = (open.sent().commandsPerSecond() < REQUIRED_SHARE * ratePerSecond ? open.sustained() : open).latencies();
+        final Histogram response = (open.sent().commandsPerSecond() < REQUIRED_SHARE * ratePerSecond
+                        ? open.sustained()
+                        : open)
+                .latencies();
         return new Figures(
                 closed.sent().commandsPerSecond(),
-                response.getValueAtPercentile(50), response.getValueAtPercentile(99),
+                response.getValueAtPercentile(50),
+                response.getValueAtPercentile(99),
                 response.getValueAtPercentile(TAIL),
                 open.perCommand(open.nodes().cpuNs()) / NS_PER_US);
     }

@@ -34,12 +34,14 @@ final class RecordingArena implements Arena {
     public List<TrialRecord> compare(final Phase phase, final int round, final List<Candidate> candidates)
             throws IOException, InterruptedException {
         final String names = candidates.stream().map(Candidate::words).collect(Collectors.joining("; "));
-        progress.phase(phase.name().toLowerCase(Locale.ROOT) + " " + round + ", " + names, candidates.size() * trialSeconds);
+        progress.phase(
+                phase.name().toLowerCase(Locale.ROOT) + " " + round + ", " + names, candidates.size() * trialSeconds);
         final List<TrialRecord> trials = arena.compare(phase, round, candidates);
         for (final TrialRecord trial : trials) {
             directory.append(trial);
             final Figures figures = trial.figures();
-            progress.result(trial.candidate() + ": " + (figures == null ? "FAILED: " + trial.failure() : words(figures)));
+            progress.result(
+                    trial.candidate() + ": " + (figures == null ? "FAILED: " + trial.failure() : words(figures)));
         }
         return trials;
     }

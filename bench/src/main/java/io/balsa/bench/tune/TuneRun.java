@@ -90,7 +90,8 @@ public final class TuneRun {
         final Profile from = request.from();
         final Topology topology = Topology.of(from.settings());
         // The search space counts the cores for three nodes. Each further node needs two of them.
-        final SearchSpace space = SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
+        final SearchSpace space =
+                SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
         final TrialLoad load = TrialLoad.of(
                 request.minutes(),
                 from.settings().integers(BenchSetting.CLOSED_OUTSTANDING).stream()
@@ -117,7 +118,10 @@ public final class TuneRun {
 
     /** Unless the profile sets a limit, a warm-up may take all the time that the fewest trials of a search leave. */
     private BenchSettings withWarmup(final BenchSettings settings, final TrialLoad load) {
-        final double spare = SECONDS_PER_MINUTE * request.minutes() / TunePlan.of(0, 1).trials() - load.seconds() - ClusterArena.OVERHEAD_SECONDS;
+        final double spare =
+                SECONDS_PER_MINUTE * request.minutes() / TunePlan.of(0, 1).trials()
+                        - load.seconds()
+                        - ClusterArena.OVERHEAD_SECONDS;
         final double set = settings.number(BenchSetting.WARMUP_LIMIT_SECONDS);
         final double limit = set > 0 ? set : load.warmupSeconds() + Math.max(0, spare);
         return settings.with(BenchSetting.WARMUP_SECONDS, Double.toString(load.warmupSeconds()))
@@ -145,8 +149,10 @@ public final class TuneRun {
     private int rateFor(final double capacity) {
         final int stated = request.goal().ratePerSecond();
         if (stated > capacity) {
-            throw new IllegalStateException(("the profile cannot sustain the rate: rate=%,d/s, throughput=%,.0f/s; lower --rate,"
-                    + " raise closed.outstanding, or first tune with --objective throughput").formatted(stated, capacity));
+            throw new IllegalStateException(
+                    ("the profile cannot sustain the rate: rate=%,d/s, throughput=%,.0f/s; lower --rate,"
+                                    + " raise closed.outstanding, or first tune with --objective throughput")
+                            .formatted(stated, capacity));
         }
         return stated > 0 ? stated : roundRate(RATE_SHARE * capacity);
     }
@@ -202,7 +208,7 @@ public final class TuneRun {
                 result.winner() == null ? null : result.winner().name(),
                 result.verdicts(),
                 result.better(),
-goalMet,
+                goalMet,
                 reasons,
                 written == null ? null : written.toString(),
                 nodes(space, base),

@@ -136,7 +136,8 @@ final class Tuner {
             final List<Candidate> order = new ArrayList<>(List.of(base, again, winner));
             Collections.shuffle(order, random);
             final Map<String, @Nullable Figures> figures = new HashMap<>();
-            arena.compare(Phase.CONFIRM, block, order).forEach(trial -> figures.put(trial.candidate(), trial.figures()));
+            arena.compare(Phase.CONFIRM, block, order)
+                    .forEach(trial -> figures.put(trial.candidate(), trial.figures()));
             measured.add(new Confirmation.Block(
                     figures.get(base.name()), figures.get(again.name()), figures.get(winner.name())));
         }

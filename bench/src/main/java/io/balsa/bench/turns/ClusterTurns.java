@@ -80,7 +80,8 @@ public final class ClusterTurns implements AutoCloseable {
         for (final ClusterArm arm : new FairOrder<ClusterArm>(random).next(wanted)) {
             progress.phase("start cluster " + arm.name(), 0);
             switchTo(null);
-            final ProcessCluster cluster = ProcessCluster.create(dataPlace, Files.createDirectories(arm.logs()), arm.cluster());
+            final ProcessCluster cluster =
+                    ProcessCluster.create(dataPlace, Files.createDirectories(arm.logs()), arm.cluster());
             try {
                 running = new StartedArm(arm, cluster, settings, progress::tick, this::onTurn);
                 arms.add(running);
@@ -109,11 +110,21 @@ public final class ClusterTurns implements AutoCloseable {
         isWarming = true;
         while (!arms.stream().allMatch(arm -> over.containsKey(arm.name()))) {
             round(arm -> {
-                final Warmup warmup = states.computeIfAbsent(arm, first -> Warmup.of(settings, first.cluster().use()));
+                final Warmup warmup = states.computeIfAbsent(
+                        arm, first -> Warmup.of(settings, first.cluster().use()));
                 double rates = 0;
                 for (final LoadSpec load : loads) {
                     final double seconds = warmup.sliceSeconds() / loads.size();
-                    rates += arm.measure(new LoadSpec("warmup", load.outstanding(), load.arrivals(), seconds / 5, seconds * 4 / 5), null).sent().commandsPerSecond();
+                    rates += arm.measure(
+                                    new LoadSpec(
+                                            "warmup",
+                                            load.outstanding(),
+                                            load.arrivals(),
+                                            seconds / 5,
+                                            seconds * 4 / 5),
+                                    null)
+                            .sent()
+                            .commandsPerSecond();
                 }
                 warmup.onSlice(rates, arm.cluster().use());
                 if (warmup.isOver()) {
@@ -172,7 +183,9 @@ public final class ClusterTurns implements AutoCloseable {
     public List<String> remarks() {
         final List<String> remarks = new ArrayList<>();
         Remarks.ofLoads(disturbances).forEach(remark -> remarks.add("the machine was busy: " + remark));
-        final List<String> cold = warmups.stream().flatMap(warmup -> Stream.ofNullable(warmup.remark())).toList();
+        final List<String> cold = warmups.stream()
+                .flatMap(warmup -> Stream.ofNullable(warmup.remark()))
+                .toList();
         if (!cold.isEmpty()) {
             remarks.add(cold.size() + " of " + warmups.size() + " clusters were not warm: " + cold.get(0));
         }
@@ -186,7 +199,8 @@ public final class ClusterTurns implements AutoCloseable {
     /** Stops all clusters and deletes their data. */
     @Override
     public void close() {
-        final List<AutoCloseable> started = arms.stream().<AutoCloseable>map(arm -> arm::close).toList();
+        final List<AutoCloseable> started =
+                arms.stream().<AutoCloseable>map(arm -> arm::close).toList();
         arms.clear();
         running = null;
         order = new FairOrder<>(random);

@@ -53,7 +53,6 @@ public final class SnapshotTurns {
     private final int ratePerSecond;
     private final double seconds;
 
-
     /**
      * Prepares the turns.
      *
@@ -72,7 +71,8 @@ public final class SnapshotTurns {
         final KvCommands probe = KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, 1);
         final int count = (int) (((long) megabytes << 20) / probe.valueLength());
 
-        try (WorkloadPort port = new WorkloadPort(cluster.clientConfig(), KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, Math.max(1, count)))) {
+        try (WorkloadPort port = new WorkloadPort(
+                cluster.clientConfig(), KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, Math.max(1, count)))) {
             port.awaitConnected(CONNECT_TIMEOUT);
             final AtomicLong answered = new AtomicLong();
             for (long sent = 0; answered.get() < count; ) {
@@ -111,7 +111,8 @@ public final class SnapshotTurns {
         return new Round(measure(arm, "without-" + number), withSnapshot(arm, number));
     }
 
-    private LatencySummary withSnapshot(final StartedArm arm, final int number) throws IOException, InterruptedException {
+    private LatencySummary withSnapshot(final StartedArm arm, final int number)
+            throws IOException, InterruptedException {
         final ClientConfig leader = arm.cluster().clientConfig().build();
         final CompletableFuture<SnapshotPromise> asked = CompletableFuture.supplyAsync(
                 () -> SnapshotRequest.send(leader),

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartedArm {
     /** The time of a command outside the leader's stages: in the client, in the gateway, and between them. */
     private static final String OUTSIDE = "client and gateway";
+
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
 
     private final String name;
@@ -43,14 +44,20 @@ public final class StartedArm {
     private final Consumer<Turn> onMeasured;
 
     /** The caller closes the cluster if this constructor fails. */
-    StartedArm(final ClusterArm arm, final ProcessCluster cluster, final BenchSettings settings, final Runnable tick, final Consumer<Turn> onMeasured)
+    StartedArm(
+            final ClusterArm arm,
+            final ProcessCluster cluster,
+            final BenchSettings settings,
+            final Runnable tick,
+            final Consumer<Turn> onMeasured)
             throws IOException, InterruptedException {
         name = arm.name();
         this.cluster = cluster;
         this.onMeasured = onMeasured;
         cluster.start();
         final JavaProgram nodes = arm.cluster().program();
-        final JavaProgram program = JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
+        final JavaProgram program =
+                JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
         client = new LoadProcesses(cluster, program, arm.clientFlags(), settings, arm.logs(), tick);
         watch = cluster.watch();
     }
@@ -76,18 +83,21 @@ public final class StartedArm {
      * @param files directory for the raw latencies; null to write none
      * @throws IllegalStateException if a command failed or got no answer
      */
-    public Turn measure(final LoadSpec load, final @Nullable RunDirectory files) throws IOException, InterruptedException {
+    public Turn measure(final LoadSpec load, final @Nullable RunDirectory files)
+            throws IOException, InterruptedException {
         final ClusterUsage before = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false);
         final ProcessUse useBefore = cluster.use();
         final Optional<ProcessorTime> machineBefore = ProcessorTime.read();
         final long fromNs = System.nanoTime() + Math.round(load.warmupSeconds() * 1e9);
-        final SentLoad sent = client.send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        final SentLoad sent =
+                client.send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
         if (sent.failure() != null) {
             throw new IllegalStateException(load.name() + ": " + sent.failure());
         }
         final Optional<ProcessorTime> machine = ProcessorTime.read();
         final ProcessUse use = cluster.use().since(useBefore);
-        final ClusterUsage used = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
+        final ClusterUsage used =
+                ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
         final Disturbance disturbance = machineBefore
                 .filter(earlier -> cluster.topology().hosts().isEmpty())
                 .flatMap(earlier -> machine.map(now -> Disturbance.between(earlier, now, use.cpuNs())))
@@ -111,10 +121,19 @@ public final class StartedArm {
         final Map<String, Double> stages = new LinkedHashMap<>();
         if (samples.size() >= StageBreakdown.LEAST_SAMPLES) {
             // A node keeps only its newest samples, so the client's mean must cover the same turns.
-            final long firstNs = samples.stream().mapToLong(StageSample::receivedNs).min().orElseThrow();
+            final long firstNs =
+                    samples.stream().mapToLong(StageSample::receivedNs).min().orElseThrow();
             final Histogram sampled = LatencyHistogram.create();
-            turns.stream().dropWhile(turn -> !turn.covers(firstNs)).map(Turn::latencies).forEach(sampled::add);
-            stages.put(OUTSIDE, Math.max(0, sampled.getMean() - samples.stream().collect(Collectors.averagingLong(StageSample::totalNs))));
+            turns.stream()
+                    .dropWhile(turn -> !turn.covers(firstNs))
+                    .map(Turn::latencies)
+                    .forEach(sampled::add);
+            stages.put(
+                    OUTSIDE,
+                    Math.max(
+                            0,
+                            sampled.getMean()
+                                    - samples.stream().collect(Collectors.averagingLong(StageSample::totalNs))));
             for (final StagePart part : StagePart.values()) {
                 if (!part.isParallel()) {
                     stages.put(part.word(), samples.stream().collect(Collectors.averagingLong(part::ns)));

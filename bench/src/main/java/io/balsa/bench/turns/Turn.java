@@ -13,7 +13,8 @@ import org.HdrHistogram.Histogram;
  * @param compilerNs processor time of the JIT compilers of nodes and client
  * @param fromNs approximate start of the measured part, on the monotonic clock
  */
-public record Turn(LoadSpec load, SentLoad sent, ClusterUsage nodes, long compilerNs, Disturbance disturbance, long fromNs) {
+public record Turn(
+        LoadSpec load, SentLoad sent, ClusterUsage nodes, long compilerNs, Disturbance disturbance, long fromNs) {
     /** Returns the response times of the measured part. */
     public Histogram latencies() {
         return sent.latencies(load.name());

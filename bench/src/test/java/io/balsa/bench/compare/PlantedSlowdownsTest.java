@@ -86,13 +86,23 @@ class PlantedSlowdownsTest {
         patched.add(0, compile(plant));
         final Path results = Files.createDirectories(Path.of("target", "slowdowns"));
 
-        final SideBySide.Found found = new LoadComparison(profile, EnvironmentReader.read(Path.of(".."), results, List.of()), results, results)
-                .compare(ComparisonRecord.Kind.BRANCHES, name, arm("A", "original", original),
-                        arm("B", "slow " + name, original.withProgram(original.program().withClassPath(patched))), false);
+        final SideBySide.Found found = new LoadComparison(
+                        profile, EnvironmentReader.read(Path.of(".."), results, List.of()), results, results)
+                .compare(
+                        ComparisonRecord.Kind.BRANCHES,
+                        name,
+                        arm("A", "original", original),
+                        arm(
+                                "B",
+                                "slow " + name,
+                                original.withProgram(original.program().withClassPath(patched))),
+                        false);
 
         assertThat(ComparisonReport.tell(found.directory(), System.out)).isEqualTo(Standing.REGRESSED);
         // On a saturated machine, a slowdown also lengthens the queues of other stages.
-        assertThat(found.directory().path().resolve("report.md")).content().contains("the stage \"" + (MINUTES == null ? plant.stage : ""));
+        assertThat(found.directory().path().resolve("report.md"))
+                .content()
+                .contains("the stage \"" + (MINUTES == null ? plant.stage : ""));
     }
 
     private LoadArm arm(final String name, final String label, final ClusterSpec cluster) {
@@ -111,10 +121,24 @@ class PlantedSlowdownsTest {
         final StringBuilder source = new StringBuilder(plant.source());
         source.insert(
                 source.indexOf("{", source.indexOf(plant.method)) + 1,
-                "for (final long plantedNs = System.nanoTime(); System.nanoTime() - plantedNs < " + (MINUTES == null ? 3_000 : plant.smallUs) + "_000; ) {}");
-        final Path file = Files.writeString(folder.resolve(Path.of(plant.file + ".java").getFileName()), source);
+                "for (final long plantedNs = System.nanoTime(); System.nanoTime() - plantedNs < "
+                        + (MINUTES == null ? 3_000 : plant.smallUs) + "_000; ) {}");
+        final Path file =
+                Files.writeString(folder.resolve(Path.of(plant.file + ".java").getFileName()), source);
         assertThat(ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", "-encoding", "UTF-8", "-cp", System.getProperty("java.class.path"), "-d", folder.toString(), file.toString())).isZero();
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-encoding",
+                                "UTF-8",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "-d",
+                                folder.toString(),
+                                file.toString()))
+                .isZero();
         return folder;
     }
 }

@@ -25,9 +25,16 @@ class ClusterArenaTest {
     void shouldMeasureTheOtherCandidatesWhenOneDoesNotStart() throws Exception {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1"));
         final RunDirectory files = RunDirectory.create(folder, Instant.EPOCH, "test", "abc");
-        final Candidate broken = new Candidate("broken", Map.of("GC", new Level("none", Map.of(), List.of("-XX:+UseNoGC"))));
-        final ClusterTurns turns = new ClusterTurns(profile.settings(), folder, new Progress(System.out, false, System::nanoTime, 0));
-        try (ClusterArena arena = new ClusterArena(SearchSpace.of(profile.nodes(), 2), ClusterSpec.of(profile), new TrialLoad(1, 0.5, 0.5, 2), files, turns)) {
+        final Candidate broken =
+                new Candidate("broken", Map.of("GC", new Level("none", Map.of(), List.of("-XX:+UseNoGC"))));
+        final ClusterTurns turns =
+                new ClusterTurns(profile.settings(), folder, new Progress(System.out, false, System::nanoTime, 0));
+        try (ClusterArena arena = new ClusterArena(
+                SearchSpace.of(profile.nodes(), 2),
+                ClusterSpec.of(profile),
+                new TrialLoad(1, 0.5, 0.5, 2),
+                files,
+                turns)) {
             arena.keepRate(20);
 
             final List<TrialRecord> trials = arena.compare(Phase.RACE, 1, List.of(broken, Candidate.unchanged("base")));

@@ -31,7 +31,8 @@ class ClusterTurnsTest {
         final ClusterSpec cluster = ClusterSpec.of(profile);
         final List<String> failed = new ArrayList<>();
         final Map<String, Long> pids;
-        try (ClusterTurns turns = new ClusterTurns(profile.settings(), folder, new Progress(System.out, false, System::nanoTime, 0))) {
+        try (ClusterTurns turns =
+                new ClusterTurns(profile.settings(), folder, new Progress(System.out, false, System::nanoTime, 0))) {
             turns.onFailure((name, cause) -> failed.add(name + ": " + cause.getMessage()));
             turns.start(List.of(arm("A", cluster), arm("B", cluster), arm("C", cluster, "-XX:+NoSuchFlag")));
             pids = turns.round(arm -> arm.cluster().pid(1));
@@ -39,15 +40,21 @@ class ClusterTurnsTest {
             assertThat(failed).singleElement().asString().contains("C: the load generator failed", "client.log");
             assertThat(turns.warmUp(List.of(LOAD))).containsOnlyKeys("A", "B");
             assertThat(turns.round(arm -> {
-                assertThat(arm.measure(LOAD, null).sent().completed()).isPositive();
-                return Files.readString(Path.of("/proc/" + pids.get(arm.name().equals("A") ? "B" : "A"), "status"));
-            }).values()).hasSize(2).allMatch(status -> status.contains("(stopped)"));
+                                assertThat(arm.measure(LOAD, null).sent().completed())
+                                        .isPositive();
+                                return Files.readString(
+                                        Path.of("/proc/" + pids.get(arm.name().equals("A") ? "B" : "A"), "status"));
+                            })
+                            .values())
+                    .hasSize(2)
+                    .allMatch(status -> status.contains("(stopped)"));
             assertThat(turns.round(arm -> {
-                if (arm.name().equals("A")) {
-                    throw new IllegalStateException("broken");
-                }
-                return arm.measure(LOAD, null);
-            })).containsOnlyKeys("B");
+                        if (arm.name().equals("A")) {
+                            throw new IllegalStateException("broken");
+                        }
+                        return arm.measure(LOAD, null);
+                    }))
+                    .containsOnlyKeys("B");
             assertThat(turns.remarks()).anyMatch(remark -> remark.startsWith("2 of 2 clusters were not warm"));
         }
         assertThat(failed).endsWith("A: broken");

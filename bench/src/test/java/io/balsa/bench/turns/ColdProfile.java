@@ -17,7 +17,15 @@ public final class ColdProfile {
     public static Profile with(final Map<String, String> settings) throws ProfileException {
         final Properties nodes = new Properties();
         nodes.setProperty("segment.bytes", "4m");
-        return new Profile("cold", BenchSettings.of(settings).with(BenchSetting.WARMUP_SECONDS, "0.5"),
-                new NodeProfile(List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-XX:TieredStopAtLevel=1"), nodes));
+        return new Profile(
+                "cold",
+                BenchSettings.of(settings).with(BenchSetting.WARMUP_SECONDS, "0.5"),
+                new NodeProfile(
+                        List.of(
+                                "-XX:+UseSerialGC",
+                                "-Xmx256m",
+                                "-XX:MaxDirectMemorySize=4g",
+                                "-XX:TieredStopAtLevel=1"),
+                        nodes));
     }
 }

@@ -131,8 +131,24 @@ public record Environment(
 
     /** Returns a copy of this environment with another JVM and other flags for the nodes. */
     public Environment withNodes(final Jvm otherJvm, final List<String> jvmArguments) {
-        return new Environment(schemaVersion, cpuModel, cpuGeneration, cores, memoryBytes, operatingSystem, kernel, governor, clockSource,
-                hugePages, loadAverage, dataDisk, otherJvm, benchJvmArguments, jvmArguments, commit, dirty);
+        return new Environment(
+                schemaVersion,
+                cpuModel,
+                cpuGeneration,
+                cores,
+                memoryBytes,
+                operatingSystem,
+                kernel,
+                governor,
+                clockSource,
+                hugePages,
+                loadAverage,
+                dataDisk,
+                otherJvm,
+                benchJvmArguments,
+                jvmArguments,
+                commit,
+                dirty);
     }
 
     /** Returns the first seven digits of the commit. */

@@ -40,7 +40,8 @@ public final class LatencyHistogram {
      */
     public static Histogram decode(final String text) {
         try {
-            return Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(Base64.getDecoder().decode(text)), 0);
+            return Histogram.decodeFromCompressedByteBuffer(
+                    ByteBuffer.wrap(Base64.getDecoder().decode(text)), 0);
         } catch (final DataFormatException e) {
             throw new IllegalArgumentException("not a histogram: cause=" + e.getMessage(), e);
         }

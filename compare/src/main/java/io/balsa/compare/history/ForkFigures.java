@@ -53,9 +53,7 @@ public final class ForkFigures {
         final int fewest = areStarts ? Starts.FEWEST_PAIRS : SignedRank.fewestPairs(Question.CONFIDENCE);
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {
             for (final Quantity quantity : areStarts ? List.of(LoadFigure.values()) : QUANTITIES) {
-                if (pairs.armA().size() >= fewest
-                        && quantity.isIn(pairs.armA())
-                        && quantity.isIn(pairs.armB())) {
+                if (pairs.armA().size() >= fewest && quantity.isIn(pairs.armA()) && quantity.isIn(pairs.armB())) {
                     effects.put(
                             PREFIX + pairs.key() + "." + quantity.figure(),
                             quantity.paired(pairs, Question.CONFIDENCE));

@@ -97,12 +97,14 @@ public final class Starts {
         final double[] ratios = pairs.logRatios(figure);
         final int n = ratios.length;
         final double ofTurns = IntStream.range(0, n)
-                .mapToDouble(pair -> varianceByTurns(pairs.armA().get(pair), pairs.armB().get(pair), figure))
+                .mapToDouble(pair ->
+                        varianceByTurns(pairs.armA().get(pair), pairs.armB().get(pair), figure))
                 .average()
                 .orElseThrow();
         final double expected = Math.pow(figure.noise() * BETWEEN_STARTS, 2) + ofTurns;
         final int degrees = KNOWN + n - 1;
-        final double error = Math.sqrt((KNOWN * expected + (n - 1) * Variance.of(ratios).getAsDouble()) / degrees / n);
+        final double error =
+                Math.sqrt((KNOWN * expected + (n - 1) * Variance.of(ratios).getAsDouble()) / degrees / n);
         final double effect = Arrays.stream(ratios).average().orElseThrow();
         final TDistribution t = TDistribution.of(degrees);
         final double half = error * t.inverseSurvivalProbability((1 - confidence) / 2);
@@ -112,15 +114,20 @@ public final class Starts {
 
     /** Returns the variance that the noise of the turns adds to the ratio of a pair. Without a recorded value, the rate's noise stands in. */
     private static double varianceByTurns(final ForkRecord one, final ForkRecord other, final LoadFigure figure) {
-        return detail(one, TURN_VARIANCE + figure.figure()).orElseGet(() -> Math.pow(figure.noise(), 2) * varianceOfRate(one, other));
+        return detail(one, TURN_VARIANCE + figure.figure())
+                .orElseGet(() -> Math.pow(figure.noise(), 2) * varianceOfRate(one, other));
     }
 
     private static double varianceOfRate(final ForkRecord one, final ForkRecord other) {
         final double timeOfOne = Math.exp(LoadFigure.RATE.logOf(one));
         final double timeOfOther = Math.exp(LoadFigure.RATE.logOf(other));
-        // Use each turn's rate relative to its start's rate. A logarithm would give a stalled turn more weight than it has in the total.
-        final double[] rounds = IntStream.range(0, Math.min(one.iterations().size(), other.iterations().size()))
-                .mapToDouble(round -> timeOfOther / other.iterations().get(round).time() - timeOfOne / one.iterations().get(round).time())
+        // Use each turn's rate relative to its start's rate. A logarithm would give a stalled turn more weight than it
+        // has in the total.
+        final double[] rounds = IntStream.range(
+                        0, Math.min(one.iterations().size(), other.iterations().size()))
+                .mapToDouble(
+                        round -> timeOfOther / other.iterations().get(round).time()
+                                - timeOfOne / one.iterations().get(round).time())
                 .toArray();
         return Variance.of(rounds).getAsDouble() / rounds.length;
     }

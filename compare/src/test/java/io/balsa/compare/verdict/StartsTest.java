@@ -44,7 +44,8 @@ class StartsTest {
 
     @Test
     void shouldGiveNoVerdictOnOnePairOfStarts() {
-        assertThat(Gate.paired(starts(1, 0, 2), Replay.ARM_A, Replay.ARM_SAME, QUESTION)).isEmpty();
+        assertThat(Gate.paired(starts(1, 0, 2), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
+                .isEmpty();
     }
 
     @Test
@@ -63,7 +64,8 @@ class StartsTest {
     }
 
     private Answers answers(final int pairs, final double startNoise, final double slowdown) {
-        return Answers.of(Stream.generate(() -> Gate.paired(starts(pairs, startNoise, slowdown), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
+        return Answers.of(Stream.generate(
+                        () -> Gate.paired(starts(pairs, startNoise, slowdown), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
                 .limit(COMPARISONS)
                 .toList());
     }
@@ -72,10 +74,14 @@ class StartsTest {
     private List<ForkRecord> starts(final int pairs, final double startNoise, final double slowdown) {
         final List<ForkRecord> starts = new ArrayList<>();
         for (int pair = 0; pair < pairs; pair++) {
-            final double[] machine = DoubleStream.generate(() -> 10_000 * noise(0.15)).limit(ROUNDS).toArray();
+            final double[] machine = DoubleStream.generate(() -> 10_000 * noise(0.15))
+                    .limit(ROUNDS)
+                    .toArray();
             for (final String arm : List.of(Replay.ARM_A, Replay.ARM_SAME)) {
                 final double level = noise(startNoise) * (arm.equals(Replay.ARM_A) ? 1 : slowdown);
-                final double[] times = Arrays.stream(machine).map(time -> time * level * noise(TURN_NOISE)).toArray();
+                final double[] times = Arrays.stream(machine)
+                        .map(time -> time * level * noise(TURN_NOISE))
+                        .toArray();
                 starts.add(start(pair, arm, times, noise(0.12)));
             }
         }
@@ -88,8 +94,22 @@ class StartsTest {
         final List<ForkRecord.Iteration> turns = Arrays.stream(times)
                 .mapToObj(time -> new ForkRecord.Iteration(time, cores * time, 0, 0, null, null, 0, null))
                 .toList();
-        return new ForkRecord(1, pair, 0, arm, "Cluster.closed-256", Map.of(), Starts.UNIT, 800, "2026-01-01T00:00:00Z", 74, List.of(), turns,
-                Map.of("p50", median, "p99", 3 * median * tail), null, null);
+        return new ForkRecord(
+                1,
+                pair,
+                0,
+                arm,
+                "Cluster.closed-256",
+                Map.of(),
+                Starts.UNIT,
+                800,
+                "2026-01-01T00:00:00Z",
+                74,
+                List.of(),
+                turns,
+                Map.of("p50", median, "p99", 3 * median * tail),
+                null,
+                null);
     }
 
     private double noise(final double sigma) {

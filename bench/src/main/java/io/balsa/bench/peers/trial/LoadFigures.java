@@ -32,7 +32,8 @@ public record LoadFigures(
         double refusedShare,
         double otherShare,
         long nodeBytes,
-        String hlog, @Nullable Double compilerShare) {
+        String hlog,
+        @Nullable Double compilerShare) {
     /**
      * Returns the results of a load that killed nodes.
      *

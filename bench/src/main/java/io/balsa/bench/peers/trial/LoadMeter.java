@@ -52,7 +52,8 @@ final class LoadMeter {
     }
 
     /** The number of answered commands and the processor times, at one moment. */
-    private record Reading(long completed, long nodesNs, long clientNs, ProcessUse all, Optional<ProcessorTime> machine) {}
+    private record Reading(
+            long completed, long nodesNs, long clientNs, ProcessUse all, Optional<ProcessorTime> machine) {}
 
     /**
      * Runs loads until the compilers and the rate have settled, and then measures each load that kills no node. The compiler works again
@@ -66,7 +67,9 @@ final class LoadMeter {
         final double leastSeconds = plan.firstWarmupSeconds() / (warmedUp == null ? 1 : 2);
         final Warmup warmup = new Warmup(leastSeconds, WARMUP_EXTENSION * leastSeconds, nodes.useWithClient());
         while (!warmup.isOver()) {
-            final double rates = loads.stream().mapToDouble(load -> send(load, ports, warmup.sliceSeconds() / loads.size())).sum();
+            final double rates = loads.stream()
+                    .mapToDouble(load -> send(load, ports, warmup.sliceSeconds() / loads.size()))
+                    .sum();
             warmup.onSlice(rates, nodes.useWithClient());
         }
         if (warmedUp == null || warmup.result().remark() != null) {
@@ -80,12 +83,17 @@ final class LoadMeter {
     }
 
     /** Returns the first warm-up, which began with cold code, or a later one that did not settle; null if none has run. */
-    @Nullable WarmupRecord warmup() {
+    @Nullable
+    WarmupRecord warmup() {
         return warmedUp;
     }
 
     private static LoadWindow window(final double leadSeconds, final double seconds) {
-        return LoadWindow.of(System.nanoTime(), Math.round(leadSeconds * NS_PER_SECOND), Math.round(seconds * NS_PER_SECOND), DRAIN_NS);
+        return LoadWindow.of(
+                System.nanoTime(),
+                Math.round(leadSeconds * NS_PER_SECOND),
+                Math.round(seconds * NS_PER_SECOND),
+                DRAIN_NS);
     }
 
     /** Runs a load without recording it, and returns its rate. */
@@ -99,7 +107,8 @@ final class LoadMeter {
         }
     }
 
-    private LoadFigures measure(final PeerLoad load, final List<ReusedPort> ports) throws IOException, InterruptedException {
+    private LoadFigures measure(final PeerLoad load, final List<ReusedPort> ports)
+            throws IOException, InterruptedException {
         final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
@@ -184,7 +193,8 @@ final class LoadMeter {
         return new Reading(
                 generator.completed(),
                 nodes.processorNs(),
-                NodeProcesses.processorNs(ProcessHandle.current()), nodes.useWithClient(),
+                NodeProcesses.processorNs(ProcessHandle.current()),
+                nodes.useWithClient(),
                 ProcessorTime.read());
     }
 
@@ -212,6 +222,7 @@ final class LoadMeter {
                 refused.orElse(0.0),
                 others.orElse(0.0),
                 0,
-                hlog, after.all.since(before.all).compilerShare());
+                hlog,
+                after.all.since(before.all).compilerShare());
     }
 }

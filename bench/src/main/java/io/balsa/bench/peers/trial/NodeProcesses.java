@@ -59,7 +59,10 @@ final class NodeProcesses implements AutoCloseable {
 
     /** Returns what the nodes and this process have used. */
     ProcessUse useWithClient() {
-        return meter.read(Stream.concat(processes.stream().map(Process::pid), Stream.of(ProcessHandle.current().pid())).toList());
+        return meter.read(Stream.concat(
+                        processes.stream().map(Process::pid),
+                        Stream.of(ProcessHandle.current().pid()))
+                .toList());
     }
 
     /** Returns the processor time of a process, in nanoseconds. */

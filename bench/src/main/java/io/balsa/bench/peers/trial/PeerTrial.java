@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param warmup the warm-up before the loads; null if there was none, and in older runs
  */
 public record PeerTrial(
-        String system, String title, int round, @Nullable String failure, List<LoadFigures> loads, @Nullable WarmupRecord warmup) {
+        String system,
+        String title,
+        int round,
+        @Nullable String failure,
+        List<LoadFigures> loads,
+        @Nullable WarmupRecord warmup) {
     /** The JSON format of this record. */
     public static final Schema<PeerTrial> SCHEMA = new Schema<>(PeerTrial.class, "record of a trial", 1);
 }

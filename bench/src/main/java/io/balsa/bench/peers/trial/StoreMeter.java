@@ -31,7 +31,8 @@ final class StoreMeter {
      * @throws IOException if a node cannot be started, or a file cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
-    void run(final PeerSetup setup, final LoadMeter meter, final Consumer<LoadFigures> results) throws IOException, InterruptedException {
+    void run(final PeerSetup setup, final LoadMeter meter, final Consumer<LoadFigures> results)
+            throws IOException, InterruptedException {
         final List<PeerLoad> steady =
                 plan.loads().stream().filter(load -> !load.kills()).toList();
         steady.stream().findFirst().ifPresent(first -> fill(setup, first));

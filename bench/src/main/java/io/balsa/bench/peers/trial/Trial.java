@@ -63,7 +63,8 @@ public final class Trial {
             return new PeerTrial(plan.system(), plan.system(), plan.round(), e.getMessage(), List.of(), null);
         }
         final Trial trial = new Trial(plan, out);
-        return new PeerTrial(plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.meter.warmup());
+        return new PeerTrial(
+                plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.meter.warmup());
     }
 
     private static PeerSystem find(final String name) {
@@ -106,8 +107,12 @@ public final class Trial {
         }
         for (int next = 0; next < plan.loads().size(); ) {
             final PeerLoad first = plan.loads().get(next);
-            final List<PeerLoad> group = first.kills() ? List.of(first) : plan.loads().stream().skip(next)
-                    .takeWhile(load -> !load.kills() && load.commandBytes() == first.commandBytes()).toList();
+            final List<PeerLoad> group = first.kills()
+                    ? List.of(first)
+                    : plan.loads().stream()
+                            .skip(next)
+                            .takeWhile(load -> !load.kills() && load.commandBytes() == first.commandBytes())
+                            .toList();
             next += group.size();
             if (first.logMegabytes() > 0) {
                 report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(first));

@@ -48,7 +48,8 @@ final class LoadTables {
                 "99.9%",
                 "longest",
                 "nodes' µs",
-                "client's µs", "compiler",
+                "client's µs",
+                "compiler",
                 "<remark");
         return fill(table, load);
     }
@@ -88,7 +89,8 @@ final class LoadTables {
                 Format.time(latency.p999Ns()),
                 Format.time(latency.maxNs()),
                 Format.digits(figures.nodeMicrosPerCommand()),
-                Format.digits(figures.clientMicrosPerCommand()), figures.compilerShare() == null ? "" : Format.share(figures.compilerShare()),
+                Format.digits(figures.clientMicrosPerCommand()),
+                figures.compilerShare() == null ? "" : Format.share(figures.compilerShare()),
                 failure);
     }
 

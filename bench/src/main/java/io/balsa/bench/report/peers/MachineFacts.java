@@ -70,9 +70,8 @@ final class MachineFacts {
         if (probes.isEmpty()) {
             return "";
         }
-        final double[] medians = probes.stream()
-                .mapToDouble(probe -> probe.sync().p50Ns())
-                .toArray();
+        final double[] medians =
+                probes.stream().mapToDouble(probe -> probe.sync().p50Ns()).toArray();
         return " whose sync takes " + Format.time(Math.round(Parts.median(medians)));
     }
 

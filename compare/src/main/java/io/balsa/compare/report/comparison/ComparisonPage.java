@@ -72,8 +72,13 @@ public final class ComparisonPage {
         final ComparisonRecord record = comparison.record();
         final String kind =
                 switch (record.kind()) {
-                    case BRANCHES -> comparison.hasClusters() ? "two clusters that took turns" : "two commits, whose forks took turns";
-                    case SELF -> "a build compared with itself; the " + (comparison.hasClusters() ? "clusters" : "forks") + " took turns";
+                    case BRANCHES ->
+                        comparison.hasClusters()
+                                ? "two clusters that took turns"
+                                : "two commits, whose forks took turns";
+                    case SELF ->
+                        "a build compared with itself; the " + (comparison.hasClusters() ? "clusters" : "forks")
+                                + " took turns";
                     case BASELINE -> "compared with saved forks of an earlier session";
                 };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "

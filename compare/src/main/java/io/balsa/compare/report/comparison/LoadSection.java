@@ -36,12 +36,19 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
 
     /** Names the stage that has gained the most time in a slower cluster, or lost the most in a faster one. */
     static Optional<String> changedStage(final Benchmark load) {
-        final List<Outcome> outcomes = load.verdicts().stream().map(Verdict::outcome).toList();
+        final List<Outcome> outcomes =
+                load.verdicts().stream().map(Verdict::outcome).toList();
         final int sign = outcomes.contains(Outcome.REGRESSED) ? 1 : outcomes.contains(Outcome.IMPROVED) ? -1 : 0;
         return stages(load).stream()
                 .filter(stage -> sign * stage.growthNs() > 0)
                 .max(Comparator.comparingDouble(stage -> sign * stage.growthNs()))
-                .map(stage -> String.format(Locale.ROOT, "Look at the stage \"%s\", which changed most in %s: from %s to %s.", stage.name(), load.key(), time(stage.beforeNs()), time(stage.afterNs())));
+                .map(stage -> String.format(
+                        Locale.ROOT,
+                        "Look at the stage \"%s\", which changed most in %s: from %s to %s.",
+                        stage.name(),
+                        load.key(),
+                        time(stage.beforeNs()),
+                        time(stage.afterNs())));
     }
 
     private record Stage(String name, double beforeNs, double afterNs) {
@@ -70,9 +77,15 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
         }
         final Table stages = new Table("", "<stage", armA, armB, "change");
         for (final Stage stage : stages(load)) {
-            stages.row(stage.name(), time(stage.beforeNs()), time(stage.afterNs()), (stage.growthNs() < 0 ? "-" : "+") + time(Math.abs(stage.growthNs())));
+            stages.row(
+                    stage.name(),
+                    time(stage.beforeNs()),
+                    time(stage.afterNs()),
+                    (stage.growthNs() < 0 ? "-" : "+") + time(Math.abs(stage.growthNs())));
         }
-        return String.format(Locale.ROOT, """
+        return String.format(
+                Locale.ROOT,
+                """
                 <section class="benchmark" id="%1$s">
                 <h2>%2$s</h2>
                 <div class="charts one" data-group="%1$s-latency"></div>
@@ -82,20 +95,23 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
                 <p>Each pair of starts counts once in a verdict. Processor time is per command, for nodes and client, without the compiler.</p>
                 %5$s</section>
                 """,
-                        anchor,
-                        Words.html(load.key()),
-                        Words.html(changedStage(load).orElse("")),
-                        stages.rows().isEmpty() ? "<p class=\"empty\">Not recorded.</p>" : HtmlTables.render(stages),
-                        HtmlTables.render(starts()));
+                anchor,
+                Words.html(load.key()),
+                Words.html(changedStage(load).orElse("")),
+                stages.rows().isEmpty() ? "<p class=\"empty\">Not recorded.</p>" : HtmlTables.render(stages),
+                HtmlTables.render(starts()));
     }
 
     private Table starts() {
-        final Table table = new Table("", "<start", "rate", "p50", "p99", "processor time", "turns", "full speed after", "compiler");
+        final Table table = new Table(
+                "", "<start", "rate", "p50", "p99", "processor time", "turns", "full speed after", "compiler");
         for (final ForkRecord start : load.forks()) {
             final List<String> cells = new ArrayList<>(List.of(start.arm() + " #" + (start.block() + 1)));
             Arrays.stream(LoadFigure.values()).forEach(figure -> cells.add(text(figure, List.of(start))));
             cells.add(Integer.toString(start.iterations().size()));
-            cells.add(Starts.detail(start, Starts.FULL_SPEED).map(seconds -> Format.count(seconds) + " s").orElse("not settled"));
+            cells.add(Starts.detail(start, Starts.FULL_SPEED)
+                    .map(seconds -> Format.count(seconds) + " s")
+                    .orElse("not settled"));
             cells.add(Starts.detail(start, Starts.COMPILER).map(Format::share).orElse(Words.NONE));
             table.row(cells.toArray(String[]::new));
         }

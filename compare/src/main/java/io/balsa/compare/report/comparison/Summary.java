@@ -106,7 +106,8 @@ public record Summary(Standing standing, String answer, String counts, String wo
             next.add("Solve the problems above and compare again. Until then, the verdicts use incomplete data.");
         }
         if (comparison.hasClusters()) {
-            comparison.benchmarks().forEach(load -> LoadSection.changedStage(load).ifPresent(next::add));
+            comparison.benchmarks().forEach(load -> LoadSection.changedStage(load)
+                    .ifPresent(next::add));
         }
         if (having(record, Outcome.REGRESSED).findAny().isPresent()) {
             next.add("Find the cause of the slowdown: compare flame graphs of both arms, or bisect the commits between"
