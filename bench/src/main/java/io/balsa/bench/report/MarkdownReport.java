@@ -39,7 +39,7 @@ public final class MarkdownReport {
                 .forEach(reason ->
                         text.append("- ").append(HtmlTables.escape(reason)).append('\n'));
         text.append("\nProfile ")
-                .append(run.profile())
+                .append(run.series())
                 .append(", commit ")
                 .append(environment.commit7())
                 .append(run.dirty() ? " with local changes" : "")
