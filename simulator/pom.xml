@@ -116,6 +116,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
+          <additionalOptions>
+            <additionalOption>--source-path '${project.build.sourceDirectory}${path.separator}${project.basedir}/src/fixtures/java'</additionalOption>
+          </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/simulation/run/ServiceRun.java</include>
           </sourceFileIncludes>

@@ -3,7 +3,6 @@ package io.balsa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +64,7 @@ class ScriptsTest {
         }
         Files.writeString(home.resolve("pom.xml"), "");
         Files.writeString(home.resolve("core/target/test-classpath.txt"), "classes of the tests");
-Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes of the tests");
+        Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes of the tests");
         Files.write(home.resolve("core/target/balsa.jar"), WHOLE);
         Files.write(home.resolve("bench/target/benchmarks.jar"), WHOLE);
         return home;
@@ -113,14 +112,20 @@ Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes 
     }
 
     @ParameterizedTest
-    @CsvSource({"counters, simulator/src/test", "simulate, simulator/src/main", "explore, core/src/test", "scenario, core/src/test"})
-    void shouldPrintHelpWithoutCompilingTheTests(final String script, final String sources) throws IOException, InterruptedException {
+    @CsvSource({
+        "counters, simulator/src/test",
+        "simulate, simulator/src/main",
+        "explore, core/src/test",
+        "scenario, core/src/test"
+    })
+    void shouldPrintHelpWithoutCompilingTheTests(final String script, final String sources)
+            throws IOException, InterruptedException {
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/test-classpath.txt"));
-Files.delete(home.resolve("simulator/target/test-classpath.txt"));
+        Files.delete(home.resolve("simulator/target/test-classpath.txt"));
         final Path help = Path.of(sources, "resources", "help", script + ".txt");
-Files.createDirectories(home.resolve(help).getParent());
-final String text = Files.readString(Files.copy(SCRIPTS.resolveSibling(help), home.resolve(help)));
+        Files.createDirectories(home.resolve(help).getParent());
+        final String text = Files.readString(Files.copy(SCRIPTS.resolveSibling(help), home.resolve(help)));
 
         final Outcome outcome = run(home, script, "--help");
 
@@ -154,7 +159,7 @@ final String text = Files.readString(Files.copy(SCRIPTS.resolveSibling(help), ho
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/balsa.jar"));
         Files.delete(home.resolve("core/target/test-classpath.txt"));
-Files.delete(home.resolve("simulator/target/test-classpath.txt"));
+        Files.delete(home.resolve("simulator/target/test-classpath.txt"));
         program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || exit 130");
 
         final Outcome outcome = run(home, script);

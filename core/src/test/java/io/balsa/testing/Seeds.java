@@ -37,7 +37,9 @@ public final class Seeds {
             body.accept(seed);
         } catch (final AssertionError | RuntimeException failure) {
             throw new AssertionError(
-                    "failed: seed=" + seed + "; replay with: mvn test -pl " + Path.of("").toAbsolutePath().getFileName() + " -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName()
+                    "failed: seed=" + seed + "; replay with: mvn test -pl "
+                            + Path.of("").toAbsolutePath().getFileName()
+                            + " -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName()
                             + " -Dbalsa.thorough=true -Dbalsa.seed=" + seed + System.lineSeparator()
                             + failure.getMessage(),
                     failure);

@@ -112,8 +112,7 @@ public final class ExplorerCommand {
         final Path core = Path.of(System.getProperty("balsa.core", "core"));
         final Mutant mutant;
         try {
-            mutant = new Mutant(
-                    Mutant.patchOf(core, mutation), core.resolve("src/main/java"));
+            mutant = new Mutant(Mutant.patchOf(core, mutation), core.resolve("src/main/java"));
         } catch (final IllegalArgumentException e) {
             System.err.println("explore: " + e.getMessage() + "; see scripts/explore --help");
             return 2;
