@@ -11,8 +11,8 @@
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
  *   6  effects leave the core     consensus/Raft.drain -> node/OutputRouter
  *      6a write and sync          log/LogSyncAgent, on a separate thread -> Raft.onPersisted
- *      6b the same bytes to peers network/PeerPublisher
- *   7  follower side              network/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
+ *      6b the same bytes to peers node/replica/peers/PeerPublisher
+ *   7  follower side              node/replica/peers/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
  *   8  quorum, commit index       Leader -> ProgressTracker -> JointQuorum
  *   9  apply                      apply/ApplyAgent -> StateMachine.apply
  *   10 response                   client/EgressRing -> gateway/ReplyRouter -> ReplyWriter

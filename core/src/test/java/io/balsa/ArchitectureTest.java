@@ -74,8 +74,8 @@ class ArchitectureTest {
             entry("link", List.of("codec")),
             entry("log", List.of("codec", "disk", "monitoring")),
             entry("monitoring", List.of()),
-            // From disk, it needs only the exception with which the log reports damage.
-            entry("network", List.of("codec", "consensus", "disk", "link", "log", "monitoring", "snapshot", "tls")),
+            // Only bytes: every rule about the messages is in consensus, where the explorer checks it.
+            entry("network", List.of("codec", "link", "monitoring", "tls")),
             entry("snapshot", List.of("codec", "consensus", "disk")),
             entry("statemachine", List.of("snapshot")),
             entry("tls", List.of("disk", "monitoring")),

@@ -73,7 +73,7 @@ public final class PeerMessage {
     }
 
     /** Returns the first schema version that contains this message type. */
-    static int sinceVersion(final int templateId) {
+    public static int sinceVersion(final int templateId) {
         return switch (templateId) {
             case ReadRequestDecoder.TEMPLATE_ID, ReadReplyDecoder.TEMPLATE_ID -> Feature.FOLLOWER_READS.sinceVersion();
             case LogOriginDecoder.TEMPLATE_ID -> Feature.LOG_ORIGINS.sinceVersion();
@@ -89,7 +89,7 @@ public final class PeerMessage {
      * Returns whether any of three values is negative or extremely high. Each value is a term, an index or an id. No cluster reaches such
      * high values, and accepting one would make the node's counters overflow.
      */
-    static boolean isOutOfRange(final long a, final long b, final long c) {
+    public static boolean isOutOfRange(final long a, final long b, final long c) {
         return (a | b | c) >>> NUMBER_BITS != 0;
     }
 
@@ -97,7 +97,7 @@ public final class PeerMessage {
      * Returns the length of the longest append request in bytes. That request contains up to {@code maxAppendBytes} of
      * entries, or a single larger entry.
      */
-    static int maxAppendLength(final int maxAppendBytes, final int maxPayloadLength) {
+    public static int maxAppendLength(final int maxAppendBytes, final int maxPayloadLength) {
         final int entriesLength = Math.max(maxAppendBytes, EntryFrame.alignedLength(maxPayloadLength));
         return Math.addExact(BLOCK_OFFSET + AppendRequestEncoder.BLOCK_LENGTH, entriesLength);
     }

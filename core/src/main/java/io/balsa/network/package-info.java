@@ -1,16 +1,9 @@
 /**
- * Sends messages between the members of a cluster.
+ * Moves bytes between the members of a cluster. This package knows neither the consensus core nor the log.
  *
- * <pre>
- *   Raft.drain --> PeerPublisher --> Transport  ~~~ the other member ~~~>  Transport --> PeerDispatcher --> Raft
- *                      ^             offer                                  FrameHandler      |
- *                  LogStore.map                                                               v
- *                  unchanged entries                                                LogStore.appendFrames
- * </pre>
- *
- * <p>{@link io.balsa.network.PeerPublisher} and {@link io.balsa.network.PeerDispatcher} encode and decode the messages of {@code peer.xml},
- * and use no sockets. A {@link io.balsa.network.Transport} moves the bytes between members, and does not interpret them. There are two
- * transports: {@code tcp}, and {@code inprocess} for tests and benchmarks.
+ * <p>A {@link io.balsa.network.Transport} delivers messages to a {@link io.balsa.network.FrameHandler}, and does not interpret them. There
+ * are two transports: {@code tcp}, and {@code inprocess} for tests and benchmarks. The package {@code node.replica.peers} encodes and
+ * decodes the messages.
  *
  * <p>Members of different releases use the newest protocol version that both support
  * ({@link io.balsa.network.ProtocolVersions}). The transport knows this version for each connection. A message that

@@ -17,7 +17,7 @@ import io.balsa.log.NewestSnapshot;
 import io.balsa.log.Origin;
 import io.balsa.log.PeerIndexFile;
 import io.balsa.log.SegmentedLog;
-import io.balsa.network.PeerOrigins;
+import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;

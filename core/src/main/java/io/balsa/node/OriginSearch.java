@@ -8,7 +8,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.log.Origin;
-import io.balsa.network.PeerOrigins;
+import io.balsa.node.replica.peers.PeerOrigins;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

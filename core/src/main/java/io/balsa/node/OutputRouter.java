@@ -3,8 +3,8 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.RaftOutput;
 import io.balsa.consensus.Role;
-import io.balsa.network.PeerPublisher;
 import io.balsa.network.Transport;
+import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.snapshot.SnapshotWork;
 
 /**

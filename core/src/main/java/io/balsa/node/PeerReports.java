@@ -3,8 +3,8 @@ package io.balsa.node;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.log.SyncPolicy;
-import io.balsa.network.IndexReportHandler;
-import io.balsa.network.PeerPublisher;
+import io.balsa.node.replica.peers.IndexReportHandler;
+import io.balsa.node.replica.peers.PeerPublisher;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 

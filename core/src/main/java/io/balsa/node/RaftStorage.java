@@ -6,7 +6,7 @@ import io.balsa.codec.TermStart;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
-import io.balsa.network.TermStamps;
+import io.balsa.node.replica.peers.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

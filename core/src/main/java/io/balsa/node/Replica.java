@@ -7,8 +7,8 @@ import io.balsa.consensus.Raft;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.log.SegmentedLog;
 import io.balsa.network.Feature;
-import io.balsa.network.SnapshotPublisher;
 import io.balsa.network.Transport;
+import io.balsa.node.replica.peers.SnapshotPublisher;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 

@@ -1,7 +1,7 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.network.IndexReportHandler;
-import io.balsa.network.SnapshotMessageHandler;
+import io.balsa.node.replica.peers.IndexReportHandler;
+import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;
 

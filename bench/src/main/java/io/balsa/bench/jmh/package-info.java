@@ -11,7 +11,7 @@
  *   LogAppendBenchmark       copies a payload into the log's append buffer                 io.balsa.log
  *   SyncBenchmark            makes a batch of entries durable
  *   WriteWayBenchmark        compares memory mapping, plain writes and direct writes
- *   PeerMessageBenchmark     encodes, checks and decodes an AppendEntries message          io.balsa.network
+ *   PeerMessageBenchmark     encodes, checks and decodes an AppendEntries message          io.balsa.node.replica.peers
  *   TransportBenchmark       sends that message and its answer, in process and over TCP
  *   LogReadBenchmark         reads and checks entries from the mapped log                  io.balsa.log
  *   SessionTableBenchmark    checks a command for duplicates, and stores its reply         io.balsa.apply

@@ -26,7 +26,7 @@ public final class InProcessNetwork {
     /**
      * Creates a wire (a pair of ring buffers) for each pair of nodes. A wire is connected when both of its nodes have joined.
      *
-     * @param maxMessageLength length of the longest message in bytes; see {@link io.balsa.network.PeerPublisher#maxMessageLength}
+     * @param maxMessageLength length of the longest message in bytes
      * @param nodeIds ids of all nodes, without duplicates
      */
     public InProcessNetwork(final int maxMessageLength, final int... nodeIds) {

@@ -1,6 +1,6 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.network.SnapshotPublisher;
+import io.balsa.node.replica.peers.SnapshotPublisher;
 import java.util.ArrayList;
 import java.util.List;
 

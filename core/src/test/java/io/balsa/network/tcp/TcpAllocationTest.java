@@ -6,7 +6,7 @@ import io.balsa.codec.EntryType;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
-import io.balsa.network.PeerPublisher;
+import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.testing.Allocation;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -8,7 +8,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.monitoring.TimeDistribution;
-import io.balsa.network.IndexReportHandler;
+import io.balsa.node.replica.peers.IndexReportHandler;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

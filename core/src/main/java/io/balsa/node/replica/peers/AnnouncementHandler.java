@@ -1,4 +1,6 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
+
+import io.balsa.network.Announcement;
 
 /**
  * Receives the addresses that nodes announce.

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
@@ -7,6 +7,9 @@ import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
@@ -30,6 +30,12 @@ import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
+import io.balsa.network.Announcement;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteOrder;

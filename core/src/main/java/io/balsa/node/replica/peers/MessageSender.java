@@ -1,8 +1,10 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 /**
  * Receives what other members remember about this node's log. A node cannot detect by itself that its disk was emptied or replaced by an

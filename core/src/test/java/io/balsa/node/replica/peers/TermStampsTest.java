@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +15,7 @@ import io.balsa.disk.Damage;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import io.balsa.log.MemoryLogStore;
+import io.balsa.network.NetworkCounters;
 import io.balsa.testing.CapturedLog;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,9 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.testing.Seeds;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,10 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.Taken;
 import io.balsa.log.MemoryLogStore;
+import io.balsa.network.Feature;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
 import java.util.function.Predicate;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,10 @@ import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.codec.sbe.peer.SnapshotPartEncoder;
 import io.balsa.log.MemoryLogStore;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;

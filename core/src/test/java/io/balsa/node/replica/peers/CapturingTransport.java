@@ -1,5 +1,7 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,10 +1,13 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.SnapshotEndedEncoder;
 import io.balsa.codec.sbe.peer.SnapshotGoneEncoder;
 import io.balsa.codec.sbe.peer.SnapshotOfferEncoder;
 import io.balsa.codec.sbe.peer.SnapshotPartEncoder;
 import io.balsa.codec.sbe.peer.SnapshotPullEncoder;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
 import io.balsa.snapshot.SnapshotId;
 import java.nio.ByteBuffer;
 

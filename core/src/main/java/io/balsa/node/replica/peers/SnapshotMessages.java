@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
 import io.balsa.codec.sbe.peer.SnapshotGoneDecoder;
@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPartDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPullDecoder;
 import io.balsa.consensus.Origins;
+import io.balsa.network.PeerMessage;
 import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;

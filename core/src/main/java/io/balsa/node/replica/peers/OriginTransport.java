@@ -1,9 +1,15 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.LogOriginEncoder;
 import io.balsa.consensus.Origins;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.Origin;
+import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
+import io.balsa.network.PeerAddress;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.function.Supplier;

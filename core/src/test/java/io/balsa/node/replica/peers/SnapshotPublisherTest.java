@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,8 @@ import io.balsa.codec.sbe.peer.SnapshotOfferEncoder;
 import io.balsa.codec.sbe.peer.SnapshotPartEncoder;
 import io.balsa.codec.sbe.peer.SnapshotPullEncoder;
 import io.balsa.log.MemoryLogStore;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
 import io.balsa.snapshot.SnapshotId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

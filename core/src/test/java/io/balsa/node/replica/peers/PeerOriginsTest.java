@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +18,7 @@ import io.balsa.log.LogConfig;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.log.Origin;
 import io.balsa.log.SegmentedLog;
+import io.balsa.network.NetworkCounters;
 import io.balsa.snapshot.SnapshotId;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 /**
  * Receives the state hashes of other members.

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

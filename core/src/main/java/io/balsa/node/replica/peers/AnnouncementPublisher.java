@@ -1,6 +1,9 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AnnouncementEncoder;
+import io.balsa.network.Announcement;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.Transport;
 
 /**
  * Sends announced addresses to peers.

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AppendReplyEncoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
@@ -17,6 +17,10 @@ import io.balsa.codec.sbe.peer.ZoneEncoder;
 import io.balsa.consensus.Taken;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
+import io.balsa.network.Feature;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.function.IntPredicate;
 

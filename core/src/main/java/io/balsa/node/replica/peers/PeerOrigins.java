@@ -1,9 +1,10 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Origins;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.Origin;
+import io.balsa.network.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.node.replica.peers;
 
 /**
  * Receives how many exceptions the state machines of other members have thrown.
