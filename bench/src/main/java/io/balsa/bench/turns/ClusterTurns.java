@@ -151,6 +151,7 @@ public final class ClusterTurns implements AutoCloseable {
         for (final StartedArm arm : order.next(arms)) {
             switchTo(arm);
             try {
+                arm.cluster().check();
                 results.put(arm.name(), work.run(arm));
             } catch (final IllegalStateException | ClusterException | ClientException e) {
                 running = null;
