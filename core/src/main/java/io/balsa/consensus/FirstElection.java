@@ -24,15 +24,17 @@ final class FirstElection {
         ticksLeft = ticks;
     }
 
-    /** Ends the delay with the next tick. */
-    void shorten() {
-        ticksLeft = Math.min(ticksLeft, 1);
+    void tick(final Origins origins, final Membership initial) {
+        if (ticksLeft > 1) {
+            ticksLeft--;
+        } else {
+            endDelay(origins, initial);
+        }
     }
 
-    void tick(final Origins origins, final Membership initial) {
-        if (ticksLeft > 0 && --ticksLeft == 0) {
-            isLeaderAwaited |= origins.isAnyCommittedOutside(initial);
-        }
+    void endDelay(final Origins origins, final Membership initial) {
+        isLeaderAwaited |= ticksLeft > 0 && origins.isAnyCommittedOutside(initial);
+        ticksLeft = 0;
     }
 
     boolean isDelayed() {

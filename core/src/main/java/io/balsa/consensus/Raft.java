@@ -87,7 +87,7 @@ public class Raft {
         roles.delayFirstElection(ticks);
     }
 
-    /** Reports that all later members have sent their first messages. The delay of {@link #delayFirstElection} ends with the next tick. */
+    /** Reports that all later members have sent their first messages. The delay of {@link #delayFirstElection} ends. */
     public void onLaterMembersHeard() {
         roles.onLaterMembersHeard();
     }

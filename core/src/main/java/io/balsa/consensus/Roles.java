@@ -151,7 +151,7 @@ final class Roles {
 
     void onLaterMembersHeard() {
         if (firstElection != null) {
-            firstElection.shorten();
+            firstElection.endDelay(state.origins(), tracker.membership());
         }
     }
 

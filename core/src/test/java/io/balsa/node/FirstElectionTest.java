@@ -128,6 +128,19 @@ class FirstElectionTest {
     }
 
     @Test
+    void shouldStartNoNewClusterWhenTheMemberWithALogDisconnectsAtOnce() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        final LaterMembers election = laterMembers(config, raft, nodeId -> true, nodeId -> nodeId == 3);
+        tick(raft, election, 1);
+
+        hasLog = nodeId -> false;
+        raft.origins().forget(3);
+        tick(raft, election, 2 * waitTicks);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
     void shouldNotWaitWhenTheNodeHasData() {
         final TermTable terms = new TermTable();
         terms.append(1, 1);
