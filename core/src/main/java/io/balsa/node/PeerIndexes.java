@@ -71,13 +71,8 @@ final class PeerIndexes implements Agent {
         return known;
     }
 
-    /** Returns the index that a node has reported, and adds the node if it is not known yet. */
-    HeldIndex of(final int peerId) {
-        for (final HeldIndex peer : known) {
-            if (peer.nodeId == peerId) {
-                return peer;
-            }
-        }
+    /** Adds a node that is not known yet. */
+    HeldIndex add(final int peerId) {
         final HeldIndex added = new HeldIndex(peerId, 0);
         final HeldIndex[] more = Arrays.copyOf(known, known.length + 1);
         more[more.length - 1] = added;

@@ -35,6 +35,9 @@ final class PeerReports implements IndexReportHandler {
     private static final class Peer {
         private final int nodeId;
         private final PeerIndexes.HeldIndex held;
+        /** False for a peer that is only known from the file. */
+        private final boolean hasConnected;
+
         private long heardIndex;
         /** The origin of the peer's log when the peer reported {@code heardIndex}. An origin is a random number that identifies a log. */
         private long heardOrigin;
@@ -42,9 +45,10 @@ final class PeerReports implements IndexReportHandler {
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
 
-        Peer(final PeerIndexes.HeldIndex held) {
+        Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
             nodeId = held.nodeId();
             this.held = held;
+            this.hasConnected = hasConnected;
         }
     }
 
@@ -61,7 +65,7 @@ final class PeerReports implements IndexReportHandler {
      */
     private final boolean promises;
 
-    /** The peers that have connected since the start, by id. */
+    /** All peers of {@link PeerIndexes}, by id. */
     private final Int2ObjectHashMap<Peer> byId = new Int2ObjectHashMap<>();
 
     private @Nullable PeerPublisher peers;
@@ -83,6 +87,9 @@ final class PeerReports implements IndexReportHandler {
         ownCommandVersion = commandVersion;
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
         promises = config.syncPolicy() != SyncPolicy.NEVER;
+        for (final PeerIndexes.HeldIndex held : indexes.all()) {
+            byId.put(held.nodeId(), new Peer(held, false));
+        }
     }
 
     /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
@@ -97,7 +104,7 @@ final class PeerReports implements IndexReportHandler {
         final boolean isDue = ticks % ticksBetween == 0;
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
             final Peer peer = byId.get(held.nodeId());
-            if (peer == null) {
+            if (peer == null || !peer.hasConnected) {
                 continue;
             }
             remember(peer);
@@ -113,7 +120,8 @@ final class PeerReports implements IndexReportHandler {
 
     @Override
     public void onPeerConnected(final int peerId) {
-        final Peer peer = new Peer(indexes.of(peerId));
+        final Peer before = byId.get(peerId);
+        final Peer peer = new Peer(before == null ? indexes.add(peerId) : before.held, true);
         byId.put(peerId, peer);
         zones.set(peerId, 0);
         tell(peer);
