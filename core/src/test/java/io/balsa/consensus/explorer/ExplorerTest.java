@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExplorerTest {
     @Test
     void shouldListEveryPlanInTheHelp() {
-        assertThat(ScriptProgram.help("explore")).contains("one of " + String.join(", ", Plan.names()) + ";");
+        assertThat(ScriptProgram.help("explore").replaceAll("\\s+", " "))
+                .contains("one of " + String.join(", ", Plan.names()) + ";");
     }
 
     @Thorough
