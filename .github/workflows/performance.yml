@@ -71,7 +71,12 @@ jobs:
         run: |
           .ci/comment target/gate.log "${{ steps.pages.outputs.artifact-url }}" > target/comment.md
           # The first push writes the comment, later ones change it. The token of a pull request from a fork may not write.
-          gh pr comment "${{ github.event.number }}" --edit-last --create-if-none --body-file target/comment.md ||
+          # All workflows comment as the same user, so the heading identifies this comment.
+          issues="repos/$GITHUB_REPOSITORY/issues"
+          comments="$issues/${{ github.event.number }}/comments"
+          id=$(gh api --paginate "$comments" --jq '.[] | select(.user.type == "Bot" and (.body | startswith("### gate: "))) | .id' | tail -n 1)
+          if [ -n "$id" ]; then request=(-X PATCH "$issues/comments/$id"); else request=("$comments"); fi
+          gh api --silent "${request[@]}" -F body=@target/comment.md ||
             cat target/comment.md >> "$GITHUB_STEP_SUMMARY"
 
   history:
@@ -105,6 +110,7 @@ jobs:
         run: |
           .github/history save
           scripts/bench history --html
+          scripts/bench history --across-machines # hosted runners have different processors
       - uses: actions/upload-artifact@v7
         if: always()
         with:

@@ -48,7 +48,7 @@ final class ReportCommand implements Callable<Integer> {
         if (PeersDirectory.isPeers(run)) {
             return PeersCommand.tell(PeersDirectory.open(run));
         }
-        return RunCommand.tell(RunDirectory.open(run), System.out);
+        return RunCommand.tell(RunDirectory.open(run), true, System.out);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.balsa.bench.report.ConsoleReport;
 import io.balsa.bench.report.HtmlReport;
 import io.balsa.bench.report.MarkdownReport;
 import io.balsa.bench.report.RunJUnit;
+import io.balsa.bench.report.ShortAnswer;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
@@ -121,6 +122,9 @@ final class RunCommand implements Callable<Integer> {
     @Option(names = "--profiles", paramLabel = "DIR", description = "Directory of the profiles. Default: profiles.")
     private @Nullable Path profiles;
 
+    @Option(names = "--verbose", description = "Print all settings before the run, and all tables after it.")
+    private boolean isVerbose;
+
     @Mixin
     private TopologyOptions topology;
 
@@ -157,11 +161,16 @@ final class RunCommand implements Callable<Integer> {
                 profile, source, environment, directory, data, startedAt, out, Terminal.isStandardOutput());
         out.printf(
                 "profile %s, about %.0f s, results in %s%n", profile.name(), bench.plannedSeconds(), directory.path());
-        out.print(SettingsText.ofRun(profile.settings()));
-        out.print(SettingsText.ofNodes(profile.nodes()));
+        if (isVerbose) {
+            out.print(SettingsText.ofRun(profile.settings()));
+            out.print(
+                    cluster.isEmpty()
+                            ? SettingsText.ofNodes(profile.nodes())
+                            : "node settings: unknown, because the cluster is already running\n");
+        }
         final RunRecord run = bench.execute();
         directory.pointLatestHere();
-        final int measured = conclude(home, directory, exitCode(run), out);
+        final int measured = conclude(home, directory, exitCode(run), isVerbose, out);
         try {
             return ComparisonOutcome.worse(measured, baselineRun.call());
         } catch (final IOException e) {
@@ -177,25 +186,36 @@ final class RunCommand implements Callable<Integer> {
      * @param outcome outcome of the run, as an exit code
      * @return the given outcome, or the exit code for an invalid run if the history or its page could not be updated
      */
-    static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
+    static int conclude(
+            final Path home,
+            final RunDirectory directory,
+            final int outcome,
+            final boolean verbose,
+            final PrintStream out)
             throws IOException {
         final boolean isComparable = outcome == 0 && RunHistory.takes(directory.readRun());
         final int remembered = !isComparable
                 ? outcome
                 : ComparisonOutcome.remember(home, outcome, () -> RunHistory.add(new HistoryRecorder(home), directory));
-        tell(directory, out);
+        tell(directory, verbose, out);
         return remembered;
     }
 
     /** Prints and writes what a run found, and returns the exit code. */
-    static int tell(final RunDirectory directory, final PrintStream out) throws IOException {
+    static int tell(final RunDirectory directory, final boolean verbose, final PrintStream out) throws IOException {
         final RunRecord run = directory.readRun();
         HtmlReport.write(directory);
+        final Path markdown = MarkdownReport.write(directory);
+        final Path junit = RunJUnit.write(directory);
         out.println();
-        out.print(ConsoleReport.render(run, directory.readEnvironment(), directory.readStages()));
+        if (verbose) {
+            out.print(ConsoleReport.render(run, directory.readEnvironment(), directory.readStages()));
+            out.println("for a pull request: " + absolute(markdown));
+            out.println("for a build server: " + absolute(junit));
+            out.println();
+        }
+        out.print(ShortAnswer.render(directory));
         out.println("report: " + absolute(directory.report()));
-        out.println("for a pull request: " + absolute(MarkdownReport.write(directory)));
-        out.println("for a build server: " + absolute(RunJUnit.write(directory)));
         return exitCode(run);
     }
 

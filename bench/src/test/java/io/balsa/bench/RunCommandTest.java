@@ -2,12 +2,16 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.result.SampleRun;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -68,7 +72,11 @@ class RunCommandTest {
         final RunDirectory directory = SampleRun.write(home.resolve("results").resolve("runs"));
 
         final int code = RunCommand.conclude(
-                home, directory, 0, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+                home,
+                directory,
+                0,
+                false,
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
 
         assertThat(code).isZero();
         assertThat(home.resolve("results").resolve("history.html")).isNotEmptyFile();
@@ -82,10 +90,35 @@ class RunCommandTest {
         Files.writeString(home.resolve("results").resolve("history.ndjson"), "no record\n{}\n");
 
         final int code = RunCommand.conclude(
-                home, directory, 0, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+                home,
+                directory,
+                0,
+                false,
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
 
         assertThat(code).isEqualTo(Main.EXIT_INVALID);
         assertThat(directory.report()).isNotEmptyFile();
+    }
+
+    @Test
+    void shouldEndWithOneScreenHoweverMuchWasMeasured() throws IOException, ProfileException {
+        final RunDirectory directory = SampleRun.write(runs);
+        final File file = directory.path().resolve("run.json").toFile();
+        final JsonNode run = new ObjectMapper().readTree(file);
+        for (int i = 0; i < 30; i++) {
+            run.withArrayProperty("loads").add(run.path("loads").get(0));
+            run.withArrayProperty("problems").add("x".repeat(150) + "\n" + i);
+        }
+        new ObjectMapper().writeValue(file, run);
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+        RunCommand.tell(directory, false, new PrintStream(said, true, StandardCharsets.UTF_8));
+
+        final String text = said.toString(StandardCharsets.UTF_8);
+        assertThat(text).contains("16 outstanding", "FAILED: rate missed", "NOT VALID", "more lines in the report");
+        assertThat(text.lines())
+                .hasSizeLessThanOrEqualTo(24)
+                .allMatch(line -> line.length() <= 100 || line.startsWith("report: "));
     }
 
     @Test

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -53,6 +55,7 @@ public final class ProfileCatalog {
         }
         final Path file = directory.resolve(name).resolve("bench.properties");
         try {
+            checkFileNames(directory.resolve(name));
             final Profile profile = new Profile(name, BenchSettings.of(properties(file)), nodeProfile(name));
             checkWindow(profile);
             return profile;
@@ -74,6 +77,17 @@ public final class ProfileCatalog {
                 throw new ProfileException("the profile has too many outstanding commands for one client: "
                         + BenchSetting.CLOSED_OUTSTANDING.key() + "=" + outstanding + ", " + key + "=" + window
                         + "; raise " + key + " in node.properties");
+            }
+        }
+    }
+
+    /** Rejects a file such as {@code bench.PROPERTIES} or {@code jvm.args.txt}, which would silently leave the defaults in force. */
+    private static void checkFileNames(final Path folder) throws ProfileException {
+        for (final String found : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+            final String meant = found.toLowerCase(Locale.ROOT).replaceFirst("\\.txt$", "");
+            if (List.of("bench.properties", "node.properties", "jvm.args").contains(meant)
+                    && !Files.exists(folder.resolve(meant))) {
+                throw new ProfileException("a file has the wrong name: found=" + found + ", expected=" + meant);
             }
         }
     }

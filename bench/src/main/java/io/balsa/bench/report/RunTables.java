@@ -1,10 +1,10 @@
 package io.balsa.bench.report;
 
-import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.jmh.PathOrder;
 import io.balsa.bench.probe.MachineProbe;
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.result.ClusterRecord;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.KneeRecord;
@@ -106,27 +106,48 @@ final class RunTables {
 
     /** The kinds of operation in each load. */
     Table operations() {
-        final Table table = new Table("Operations of " + run.settings().get(BenchSetting.WORKLOAD.key()) + ": latency in ms",
-                "<load", "<operation", "per second", "p50", "p90", "p99", "p99.9", "max");
+        final Table table = new Table(
+                "Operations of " + run.settings().get(BenchSetting.WORKLOAD.key()) + ": latency in ms",
+                "<load",
+                "<operation",
+                "per second",
+                "p50",
+                "p90",
+                "p99",
+                "p99.9",
+                "max");
         for (final LoadRecord load : run.loads()) {
             final LoadRecord.Numbers numbers = load.numbers();
             if (numbers != null) {
-                numbers.operations().forEach((kind, latency) -> table.row(Stream.concat(
-                        Stream.of(load.name(), kind, Format.count(latency.count() / load.measuredSeconds())),
-                        Stream.of(latency.p50Ns(), latency.p90Ns(), latency.p99Ns(), latency.p999Ns(), latency.maxNs())
-                                .map(ns -> latency.count() == 0 ? NONE : Format.ms(ns))).toArray(String[]::new)));
+                numbers.operations()
+                        .forEach((kind, latency) -> table.row(Stream.concat(
+                                        Stream.of(
+                                                load.name(),
+                                                kind,
+                                                Format.count(latency.count() / load.measuredSeconds())),
+                                        Stream.of(
+                                                        latency.p50Ns(),
+                                                        latency.p90Ns(),
+                                                        latency.p99Ns(),
+                                                        latency.p999Ns(),
+                                                        latency.maxNs())
+                                                .map(ns -> latency.count() == 0 ? NONE : Format.ms(ns)))
+                                .toArray(String[]::new)));
             }
         }
         return table;
     }
 
-    private String durability() {
+    String durability() {
         return (run.durable() ? ", durable, " : ", NOT durable (sync.policy), ") + where(run.cluster());
     }
 
     private String where(final ClusterRecord cluster) {
         return switch (cluster.form()) {
-            case PROCESSES -> run.topology().equals(Topology.DEFAULT) ? cluster.nodes() + " nodes in separate processes" : run.topology().describe();
+            case PROCESSES ->
+                run.topology().equals(Topology.DEFAULT)
+                        ? cluster.nodes() + " nodes in separate processes"
+                        : run.topology().describe();
             case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load generator";
             case ADDRESSES -> "cluster already running, nodes: " + cluster.nodes();
         };
@@ -147,7 +168,8 @@ final class RunTables {
                                         "p50/limit",
                                         "p99/limit",
                                         "hiccup p99",
-                                        "CPU us/cmd", "compiler",
+                                        "CPU us/cmd",
+                                        "compiler",
                                         "alloc B/cmd",
                                         "syncs/cmd"))
                         .toArray(String[]::new));
@@ -171,7 +193,8 @@ final class RunTables {
                 LimitMultiple.of(run, load, response.p50Ns()),
                 LimitMultiple.of(run, load, response.p99Ns()),
                 hiccup(numbers),
-                Format.digits(numbers.cpuMicrosPerCommand()), share(numbers.compilerShare()),
+                Format.digits(numbers.cpuMicrosPerCommand()),
+                share(numbers.compilerShare()),
                 Format.digits(numbers.allocatedBytesPerCommand()),
                 Format.digits(numbers.syncsPerCommand())));
         table.row(row.toArray(String[]::new));
@@ -201,7 +224,9 @@ final class RunTables {
                         load.name(),
                         Format.count(count(load, ClusterEvent.Kind.COLLECTION)),
                         Long.toString(load.events().stream()
-                                .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION).mapToLong(event -> Math.max(1, event.count())).sum()),
+                                .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION)
+                                .mapToLong(event -> Math.max(1, event.count()))
+                                .sum()),
                         Format.count(slowSyncs),
                         slowSyncs == 0 ? NONE : Format.ms(slowSyncNs / slowSyncs),
                         load.events().stream()

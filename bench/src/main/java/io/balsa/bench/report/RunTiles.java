@@ -11,16 +11,21 @@ import io.balsa.bench.result.MicroRecord;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 
 /** The most important figures of a run, each compared with the previous run. */
 final class RunTiles {
     private final RunRecord run;
     private final LastRun last;
-    private final StringBuilder html = new StringBuilder();
+    private final List<Tile> tiles = new ArrayList<>();
+
+    /** A figure, and a remark that explains it. */
+    record Tile(String name, String value, String remark) {}
 
     RunTiles(final RunRecord run, final LastRun last) {
         this.run = run;
@@ -30,11 +35,16 @@ final class RunTiles {
     /** Renders the figures as HTML tiles. */
     String render() {
         loads();
+        return withOtherFigures().stream().map(RunTiles::html).collect(Collectors.joining());
+    }
+
+    /** Adds the figures that do not describe a load, and returns all tiles so far. */
+    List<Tile> withOtherFigures() {
         warmup();
         knee();
         failovers();
         allocation();
-        return html.toString();
+        return tiles;
     }
 
     /**
@@ -103,7 +113,9 @@ final class RunTiles {
                     "time to full speed",
                     seconds == null ? "unknown" : Format.count(seconds) + " s",
                     (seconds == null ? "not settled after " : "settled after ") + Format.count(warmup.seconds()) + " s"
-                            + (compiler == null ? "" : ", with " + Format.count(compiler) + " s of CPU for the compiler"));
+                            + (compiler == null
+                                    ? ""
+                                    : ", with " + Format.count(compiler) + " s of CPU for the compiler"));
         }
     }
 
@@ -163,12 +175,11 @@ final class RunTiles {
     }
 
     private void tile(final String name, final String value, final String remark) {
-        html.append("<div class=\"tile\"><span>")
-                .append(HtmlTables.escape(name))
-                .append("</span><b>")
-                .append(HtmlTables.escape(value))
-                .append("</b><i>")
-                .append(HtmlTables.escape(remark))
-                .append("</i></div>\n");
+        tiles.add(new Tile(name, value, remark));
+    }
+
+    private static String html(final Tile tile) {
+        return "<div class=\"tile\"><span>" + HtmlTables.escape(tile.name()) + "</span><b>"
+                + HtmlTables.escape(tile.value()) + "</b><i>" + HtmlTables.escape(tile.remark()) + "</i></div>\n";
     }
 }

@@ -124,7 +124,8 @@ public final class TextTables {
         return wrapped(head, words, Math.min(WIDTH, terminalWidth()));
     }
 
-    private static String wrapped(final String head, final List<String> words, final int width) {
+    /** Writes a heading and words into lines of the given width. */
+    public static String wrapped(final String head, final List<String> words, final int width) {
         final StringBuilder text = new StringBuilder(head);
         int column = head.length();
         for (final String word : words) {
