@@ -84,6 +84,9 @@ public final class SlowdownSearch {
                             ? verdict.outcome()
                             : String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(estimate.effect())));
         }
+        record.verdicts().stream()
+                .filter(verdict -> verdict.outcome() == Outcome.UNSTABLE)
+                .forEach(verdict -> System.out.println("    unstable: " + String.join("; ", verdict.reasons())));
         record.remarks().forEach(remark -> System.out.println("    " + remark));
         return record.verdicts();
     }

@@ -1,12 +1,14 @@
 package io.balsa.bench.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The profiles that come with the repository. */
 class ProfilesTest {
@@ -57,5 +59,13 @@ class ProfilesTest {
 
         assertThat(1000 * Long.parseLong(latency.get("tick.ms")))
                 .isLessThanOrEqualTo(Long.parseLong(latency.get("idle.spin.us")));
+    }
+
+    @Test
+    void shouldRejectAFileWhoseNameIsNearlyRight(@TempDir final Path folder) throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("mine")).resolve("bench.PROPERTIES.txt"));
+
+        assertThatThrownBy(() -> new ProfileCatalog(folder).load("mine"))
+                .hasMessageContaining("expected=bench.properties");
     }
 }

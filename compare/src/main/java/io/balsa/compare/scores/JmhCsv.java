@@ -52,8 +52,15 @@ final class JmhCsv {
         if (unit.matches("\\d+|NaN")) {
             throw new IllegalArgumentException("a number with a comma needs quotes");
         }
-        final Score.Run run = new Score.Run(
-                name[0], parameters, required(row, "mode"), (int) Numbers.parse(required(row, "threads")), 0, "");
+        final String mode = required(row, "mode").toLowerCase(Locale.ROOT);
+        if (!mode.matches("thrpt|avgt|sample|ss")) {
+            throw new IllegalArgumentException("the mode is not thrpt, avgt, sample or ss");
+        }
+        if (separator == ',' && required(row, "score").matches("[1-9]\\d{0,2},\\d{3}")) {
+            throw new IllegalArgumentException("the comma of the score may separate thousands or decimals");
+        }
+        final Score.Run run =
+                new Score.Run(name[0], parameters, mode, (int) Numbers.parse(required(row, "threads")), 0, "");
         scores.add(Score.of(
                 run,
                 name.length > 1 ? name[1] : "",

@@ -1,6 +1,7 @@
 package io.balsa.compare.scores;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
@@ -84,6 +85,19 @@ class ResultFileTest {
                                 "Map.get{size=1, 2} sample, 8 threads: gc 1.0E-4 NaN");
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Total,,5,5,10,,",
+                "M.a,avgt,1,5,\"2,953\",,ns/op",
+                "M.a,avgt,1,5,2,9,0,1,ns/op",
+                "M.a,avgt,1,5,#REF!,,ns/op",
+                "M.a,avgt,1"
+            })
+    void shouldNameARowThatIsNoClearScore(final String row) {
+        assertThatThrownBy(() -> read(HEAD + row)).hasMessageContaining("first=2");
     }
 
     @Test
