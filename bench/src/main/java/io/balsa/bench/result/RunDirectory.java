@@ -1,5 +1,6 @@
 package io.balsa.bench.result;
 
+import io.balsa.bench.stats.LatencyLog;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.result.EnvironmentFile;
@@ -162,6 +163,6 @@ public final class RunDirectory {
      * @param file relative to the run's directory
      */
     public List<Histogram> readHistograms(final String file, final String tag) throws IOException {
-        return HistogramLog.read(path.resolve(file), tag);
+        return HistogramLog.read(LatencyLog.shortestOf(path.resolve(file)), tag);
     }
 }

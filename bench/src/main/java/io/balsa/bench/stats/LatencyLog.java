@@ -1,5 +1,11 @@
 package io.balsa.bench.stats;
 
+import java.util.LinkedHashMap;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.nio.file.Files;
+import io.balsa.compare.fork.LatencyHistogram;
 import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +18,9 @@ import java.util.Timer;
  * Writes the tracks of one measured phase to an {@code .hlog} file.
  *
  * <p>A short phase is written when it is over, so that writing disturbs nothing. A long phase is written while it runs, on a thread of
- * this object. Threading: one owner, which closes the log after recording has ended.
+ * this object. A very long phase also gets an overview: a second log with fewer and longer intervals, which a report reads quickly.
+ *
+ * <p>Threading: one owner, which closes the log after recording has ended.
  */
 public final class LatencyLog implements AutoCloseable {
     private static final int KEPT_INTERVALS = 64;
@@ -23,6 +31,10 @@ public final class LatencyLog implements AutoCloseable {
     private final long startEpochMs;
     private final HistogramLog file;
     private final List<LatencyTrack> tracks = new ArrayList<>();
+    private final @Nullable HistogramLog overview;
+    /** The unfinished interval of each tag in the overview. */
+    private final Map<String, Histogram> joined = new LinkedHashMap<>();
+
     private final Timer writer;
 
     /** Creates the file for a phase that starts at {@code startNs} on the monotonic clock. */
@@ -32,6 +44,7 @@ public final class LatencyLog implements AutoCloseable {
         this.intervalNs = intervalNs;
         startEpochMs = System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(startNs - System.nanoTime());
         file = new HistogramLog(path, startEpochMs);
+        overview = lengthNs / intervalNs > LatencyTrack.MOST_INTERVALS ? new HistogramLog(overviewOf(path), startEpochMs) : null;
         writer = new Timer("bench-latency-log", true);
         final long periodMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNs));
         writer.schedule(new TimerTask() {
@@ -50,15 +63,41 @@ public final class LatencyLog implements AutoCloseable {
     }
 
     synchronized void drain() {
-        tracks.forEach(track -> track.drain(file::append, false));
+        tracks.forEach(track -> track.drain(this::append, false));
     }
 
     /** Writes the remaining intervals. The tracks keep only their totals. */
     @Override
     public synchronized void close() throws IOException {
         writer.cancel();
-        tracks.forEach(track -> track.drain(file::append, true));
+        tracks.forEach(track -> track.drain(this::append, true));
         tracks.clear();
-        file.close();
+        try (file; overview) {
+            if (overview != null) {
+                joined.values().stream().filter(rest -> rest.getTag() != null).forEach(overview::append);
+            }
+        }
+    }
+
+    private void append(final Histogram interval) {
+        file.append(interval);
+        if (overview != null) {
+            final Histogram sum = joined.computeIfAbsent(interval.getTag(), tag -> LatencyHistogram.create());
+            sum.setTag(interval.getTag());
+            sum.add(interval);
+            if (TimeUnit.MILLISECONDS.toNanos(sum.getEndTimeStamp() - sum.getStartTimeStamp()) >= lengthNs / LatencyTrack.MOST_INTERVALS) {
+                overview.append(sum);
+                sum.reset();
+            }
+        }
+    }
+
+    /** Returns the overview of a log if it has one, or else the log itself. */
+    public static Path shortestOf(final Path log) {
+        return Files.exists(overviewOf(log)) ? overviewOf(log) : log;
+    }
+
+    private static Path overviewOf(final Path log) {
+        return log.resolveSibling(log.getFileName() + ".overview");
     }
 }

@@ -125,7 +125,7 @@ public final class TuneRun {
         final double set = settings.number(BenchSetting.WARMUP_LIMIT_SECONDS);
         final double limit = set > 0 ? set : load.warmupSeconds() + Math.max(0, spare);
         return settings.with(BenchSetting.WARMUP_SECONDS, Double.toString(load.warmupSeconds()))
-                .with(BenchSetting.WARMUP_LIMIT_SECONDS, Double.toString(limit));
+                .with(BenchSetting.WARMUP_LIMIT_SECONDS, Long.toString((long) Math.ceil(limit)));
     }
 
     /** Runs the search, using {@code arena} for its trials. Writes all files except {@code env.json}. */

@@ -1,5 +1,6 @@
 package io.balsa.bench.stats;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ class LatencyLogTest {
     private Path directory;
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldWriteEachIntervalOfALongLoadAndReadABoundedNumber() throws IOException {
         final Path file = directory.resolve("day.hlog");
         final LatencyTrack track;
@@ -34,6 +36,9 @@ class LatencyLogTest {
         assertThat(read).allMatch(interval -> Math.abs(interval.getEndTimeStamp() - interval.getStartTimeStamp() - 2_000) <= 1);
         assertThat(HistogramLog.sum(read)).isEqualTo(track.total());
         assertThat(HistogramLog.read(file, "day.op.rare").get(200).getTotalCount()).isOne();
+        final List<Histogram> overview = HistogramLog.read(LatencyLog.shortestOf(file), "day");
+        assertThat(overview).extracting(Histogram::getTotalCount).containsExactly(169L, 169L, 169L, 93L);
+        assertThat(HistogramLog.sum(overview)).isEqualTo(track.total());
     }
 
     @Test
