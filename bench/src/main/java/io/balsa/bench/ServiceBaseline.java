@@ -1,24 +1,24 @@
 package io.balsa.bench;
 
+import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.compare.LoadArm;
+import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.Profile;
+import io.balsa.compare.build.Build;
+import io.balsa.compare.build.BuildStore;
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.fork.Arm;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import io.balsa.bench.cluster.ClusterSpec;
-import io.balsa.compare.environment.EnvironmentReader;
-import java.io.IOException;
-import io.balsa.bench.compare.LoadComparison;
-import io.balsa.compare.build.Build;
-import io.balsa.bench.profile.Profile;
-import io.balsa.compare.build.BuildStore;
-import org.jspecify.annotations.Nullable;
-import io.balsa.bench.compare.LoadArm;
-import java.nio.file.Files;
-import io.balsa.compare.environment.Environment;
-import io.balsa.compare.comparison.ComparisonRecord;
 import java.util.concurrent.Callable;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Baselines of a user's own project. A baseline is a copy of the class path, which later takes turns with the current one. */
 final class ServiceBaseline {
@@ -29,7 +29,8 @@ final class ServiceBaseline {
     private final BuildStore builds;
     private final Environment environment;
 
-    ServiceBaseline(final Path home, final Profile profile, final Path dataPlace) throws IOException, InterruptedException {
+    ServiceBaseline(final Path home, final Profile profile, final Path dataPlace)
+            throws IOException, InterruptedException {
         this.home = home;
         this.profile = profile;
         this.dataPlace = dataPlace;
@@ -39,26 +40,41 @@ final class ServiceBaseline {
     }
 
     /** Like {@link BaselineRun#prepare}. The current build is copied now, so the user may compile while it is measured. */
-    Callable<Integer> prepare(final @Nullable String save, final @Nullable String baseline, final boolean resumes) throws IOException {
+    Callable<Integer> prepare(final @Nullable String save, final @Nullable String baseline, final boolean resumes)
+            throws IOException {
         final Build earlier = baseline == null ? null : builds.find(baseline).orElse(null);
         if (baseline != null && earlier == null) {
-            throw new IOException("no such baseline: name=" + baseline + ", saved=" + builds.names() + "; save one with --save NAME");
+            throw new IOException(
+                    "no such baseline: name=" + baseline + ", saved=" + builds.names() + "; save one with --save NAME");
         }
         final String temporary = "." + ProcessHandle.current().pid();
         // A service among the test classes must still come from the baseline.
         final String service = profile.settings().text(BenchSetting.SERVICE).replace('.', '/') + ".class";
         final List<Path> shared = cluster.program().classPath().stream()
-                .filter(entry -> sendsLoad(entry) && !Files.exists(entry.resolve(service))).toList();
+                .filter(entry -> sendsLoad(entry) && !Files.exists(entry.resolve(service)))
+                .toList();
         final List<Path> load = shared.isEmpty() ? shared : classPath(keep(temporary + "-load", "load", shared));
         final Build current = keep(temporary, "this build", cluster.program().classPath());
         return () -> {
             int code = 0;
             if (earlier != null) {
-                code = ComparisonOutcome.conclude(home, new LoadComparison(profile, environment, home.resolve("results").resolve("comparisons"), dataPlace)
-                        .compare(ComparisonRecord.Kind.BRANCHES, "baseline-" + baseline, arm("A", earlier, load), arm("B", current, load), resumes));
+                code = ComparisonOutcome.conclude(
+                        home,
+                        new LoadComparison(
+                                        profile,
+                                        environment,
+                                        home.resolve("results").resolve("comparisons"),
+                                        dataPlace)
+                                .compare(
+                                        ComparisonRecord.Kind.BRANCHES,
+                                        "baseline-" + baseline,
+                                        arm("A", earlier, load),
+                                        arm("B", current, load),
+                                        resumes));
             }
             if (save != null) {
-                System.out.println("baseline: " + keep(save, save, classPath(current)).jar());
+                System.out.println(
+                        "baseline: " + keep(save, save, classPath(current)).jar());
             }
             return code;
         };
@@ -74,15 +90,20 @@ final class ServiceBaseline {
     }
 
     private LoadArm arm(final String name, final Build build, final List<Path> load) throws IOException {
-        final List<Path> classPath = Stream.concat(load.stream(), classPath(build).stream()).toList();
-        return new LoadArm(new Arm(name, build.label(), build.commit(), build.jar(), List.of(), build.dirty()),
+        final List<Path> classPath =
+                Stream.concat(load.stream(), classPath(build).stream()).toList();
+        return new LoadArm(
+                new Arm(name, build.label(), build.commit(), build.jar(), List.of(), build.dirty()),
                 cluster.withProgram(cluster.program().withClassPath(classPath)));
     }
 
     /** Lists the entries one by one, because they may be copied to other hosts. */
     private static List<Path> classPath(final Build build) throws IOException {
         try (JarFile jar = new JarFile(build.jar().toFile())) {
-            return Stream.of(jar.getManifest().getMainAttributes().getValue("Class-Path").split(" ", -1))
+            return Stream.of(jar.getManifest()
+                            .getMainAttributes()
+                            .getValue("Class-Path")
+                            .split(" ", -1))
                     .map(entry -> Path.of(build.jar().toUri().resolve(entry)))
                     .toList();
         }

@@ -1,17 +1,17 @@
 package io.balsa.bench;
 
-import java.util.Objects;
-import java.util.Map;
-import java.util.Arrays;
 import io.balsa.compare.report.Page;
 import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * The command line for a user's own project, which needs no checkout of Balsa. Its arguments are the class of the state machine, the class
@@ -27,10 +27,12 @@ public final class ServiceBench {
     public static void main(final String[] arguments) {
         Locale.setDefault(Locale.ROOT);
         if (arguments.length < 2 || arguments[0].startsWith("-") || arguments[1].startsWith("-")) {
-            System.err.println("usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [run|flame|tune|report|history] [--help|OPTION...]");
+            System.err.println(
+                    "usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [run|flame|tune|report|history] [--help|OPTION...]");
             System.exit(List.of(arguments).contains("--help") ? 0 : Main.EXIT_USAGE);
         }
-        final Path home = Path.of(System.getProperty("balsa.home", "measurements")).toAbsolutePath();
+        final Path home =
+                Path.of(System.getProperty("balsa.home", "measurements")).toAbsolutePath();
         System.setProperty("balsa.home", home.toString());
         try {
             createProfile(home);
@@ -44,10 +46,12 @@ public final class ServiceBench {
                 command.getCommandSpec().removeSubcommand(name);
             }
         }
-        final Map<String, String> defaults = Map.of("--service", arguments[0], "--workload", arguments[1], "--profile", PROFILE);
+        final Map<String, String> defaults =
+                Map.of("--service", arguments[0], "--workload", arguments[1], "--profile", PROFILE);
         for (final String name : List.of("run", "flame", "tune")) {
-            Objects.requireNonNull(command.getSubcommands().get(name)).setDefaultValueProvider(
-                argument -> argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null);
+            Objects.requireNonNull(command.getSubcommands().get(name))
+                    .setDefaultValueProvider(argument ->
+                            argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null);
         }
         System.exit(Main.run(command, Main.withDefaultCommand(Arrays.copyOfRange(arguments, 2, arguments.length))));
     }
@@ -63,7 +67,8 @@ public final class ServiceBench {
             for (final String file : List.of("bench.properties", "node.properties", "jvm.args")) {
                 Files.writeString(profile.resolve(file), Page.resource(ServiceBench.class, "service/" + file));
             }
-            System.out.println("created a profile; edit it to change the loads, node settings and JVM flags: " + profile);
+            System.out.println(
+                    "created a profile; edit it to change the loads, node settings and JVM flags: " + profile);
         }
     }
 }

@@ -79,7 +79,7 @@ final class TuneCommand implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "The fixed rate, per second. Default: 30%% of the throughput.")
+            description = "The fixed rate, per second. Default: 30 percent of the throughput.")
     private @Nullable Integer rate;
 
     @Option(

@@ -1,30 +1,39 @@
 package io.balsa.bench;
 
-import io.balsa.bench.profile.BenchSetting;
-import org.jspecify.annotations.Nullable;
 import io.balsa.bench.cluster.ClusterForm;
-import io.balsa.bench.profile.Profile;
-import io.balsa.bench.load.Workloads;
-import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.cluster.ServiceNode;
-import picocli.CommandLine.ParameterException;
+import io.balsa.bench.load.Workloads;
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options that say what the nodes run and what the clients send. */
 final class WorkloadOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--workload", paramLabel = "NAME", description = "What the clients send: puts, ycsb-a to ycsb-f, or a class that implements Workload."
-            + " Only loads are then measured, no failovers or benchmarks. Default: as in the profile.")
+    @Option(
+            names = "--workload",
+            paramLabel = "NAME",
+            description = "What the clients send: puts, ycsb-a to ycsb-f, or a class that implements Workload."
+                    + " Only loads are then measured, no failovers or benchmarks. Default: as in the profile.")
     private @Nullable String workload;
 
-    @Option(names = "--clients", paramLabel = "N", description = "Number of clients that share the load. Default: the workload decides.")
+    @Option(
+            names = "--clients",
+            paramLabel = "N",
+            description = "Number of clients that share the load. Default: the workload decides.")
     private @Nullable Integer clients;
 
-    @Option(names = "--service", paramLabel = "CLASS", description = "The state machine of the nodes. Default: the key-value store.")
+    @Option(
+            names = "--service",
+            paramLabel = "CLASS",
+            description = "The state machine of the nodes. Default: the key-value store.")
     private @Nullable String service;
 
     /** Returns whether any of these options has a value. */
@@ -58,11 +67,13 @@ final class WorkloadOptions {
     private static void checkService(final String machine, final BenchSettings settings) {
         ServiceNode.machine(machine).close();
         if (Workloads.isBuiltIn(settings)) {
-            throw new IllegalArgumentException("this workload is only for the key-value store: workload=" + settings.text(BenchSetting.WORKLOAD)
-                    + ", service=" + machine + "; name a class that implements Workload");
+            throw new IllegalArgumentException(
+                    "this workload is only for the key-value store: workload=" + settings.text(BenchSetting.WORKLOAD)
+                            + ", service=" + machine + "; name a class that implements Workload");
         }
         if (settings.text(BenchSetting.CLUSTER_FORM).equals(ClusterForm.IN_PROCESS.word())) {
-            throw new IllegalArgumentException("a service runs only in separate processes: service=" + machine + "; remove cluster.form from the profile");
+            throw new IllegalArgumentException("a service runs only in separate processes: service=" + machine
+                    + "; remove cluster.form from the profile");
         }
     }
 }

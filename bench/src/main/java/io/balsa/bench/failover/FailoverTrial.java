@@ -1,6 +1,5 @@
 package io.balsa.bench.failover;
 
-import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
@@ -8,6 +7,7 @@ import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.OpenLoop;
 import io.balsa.bench.load.Pacer;
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.FailoverRecord;

@@ -79,7 +79,8 @@ public final class KvCommands implements Workload {
     }
 
     @Override
-    public void onAnswer(final Operation operation, final DirectBuffer answer, final int offset, final int answerLength) {
+    public void onAnswer(
+            final Operation operation, final DirectBuffer answer, final int offset, final int answerLength) {
         checkStatus(answer, offset, answerLength);
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.bench.load;
 
-import java.util.Objects;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Objects;
 
 /** Creates an object of a class that the user has named. */
 public final class NamedClass {
@@ -19,17 +19,22 @@ public final class NamedClass {
         try {
             final Class<?> found = Class.forName(name);
             if (!type.isAssignableFrom(found)) {
-                throw new IllegalArgumentException("the class has the wrong type: " + named + "; it must implement " + type.getName());
+                throw new IllegalArgumentException(
+                        "the class has the wrong type: " + named + "; it must implement " + type.getName());
             }
             return type.cast(found.getConstructor().newInstance());
         } catch (final ClassNotFoundException e) {
             throw new IllegalArgumentException("no such class on the class path: " + named + "; " + ifMissing, e);
         } catch (final InvocationTargetException | LinkageError e) {
             throw new IllegalArgumentException(
-                    "the class failed to initialize: " + named + ", cause=" + Objects.requireNonNullElse(e.getCause(), e), e);
+                    "the class failed to initialize: " + named + ", cause="
+                            + Objects.requireNonNullElse(e.getCause(), e),
+                    e);
         } catch (final ReflectiveOperationException e) {
-            throw new IllegalArgumentException("cannot create an object of the class: " + named
-                    + "; it must be public, not abstract, and have a public constructor without parameters", e);
+            throw new IllegalArgumentException(
+                    "cannot create an object of the class: " + named
+                            + "; it must be public, not abstract, and have a public constructor without parameters",
+                    e);
         }
     }
 }

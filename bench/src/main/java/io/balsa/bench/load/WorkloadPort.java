@@ -60,7 +60,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     public static WorkloadPort open(final ClientConfig.Builder config, final BenchSettings settings) {
         final Workload workload = Workloads.of(settings);
         final int set = settings.integer(BenchSetting.WORKLOAD_CLIENTS);
-        return new WorkloadPort(config, workload, set > 0 ? set : workload.clients(), settings.integer(BenchSetting.WORKLOAD_SEED));
+        return new WorkloadPort(
+                config, workload, set > 0 ? set : workload.clients(), settings.integer(BenchSetting.WORKLOAD_SEED));
     }
 
     /** Opens one client for a given workload. */
@@ -73,7 +74,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         kinds = List.copyOf(workload.kinds());
         random = new SplittableRandom(seed);
         final int shares = Math.min(MOST_SHARES, Integer.highestOneBit(count));
-        final ClientConfig each = config.maxOutstanding(OUTSTANDING / shares).retainedBytes(RETAINED_BYTES / shares).build();
+        final ClientConfig each = config.maxOutstanding(OUTSTANDING / shares)
+                .retainedBytes(RETAINED_BYTES / shares)
+                .build();
         clients = new Client[count];
         Arrays.setAll(clients, i -> new Client(each, OUTSTANDING / shares));
         awaited = clients[0];
@@ -96,9 +99,12 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         // Poll first, because the node may have closed a connection since the last poll.
         for (int missing = pollAll(); missing > 0; missing = pollAll()) {
             if (System.nanoTime() - startNs > timeout.toNanos()) {
-                throw new IllegalStateException("timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds()
-                        + ", clients=" + clients.length + ", withoutSession=" + missing
-                        + (missing < clients.length ? "; use fewer clients, or raise the nodes' limits of connections and sessions" : ""));
+                throw new IllegalStateException(
+                        "timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds()
+                                + ", clients=" + clients.length + ", withoutSession=" + missing
+                                + (missing < clients.length
+                                        ? "; use fewer clients, or raise the nodes' limits of connections and sessions"
+                                        : ""));
             }
             LockSupport.parkNanos(POLL_NS / 10);
         }
@@ -115,7 +121,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         final Client client = clients[0];
         final AnswerHandler check = (tag, failure) -> {
             if (failure != null) {
-                throw new IllegalStateException("the workload's preparation failed: number=" + tag + ", cause=" + failure);
+                throw new IllegalStateException(
+                        "the workload's preparation failed: number=" + tag + ", cause=" + failure);
             }
         };
         for (long sent = 0; sent < count || client.calls > 0; ) {
@@ -143,7 +150,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         call.kind = workload.next(call);
         call.checkSent();
         if (call.kind < 0 || call.kind >= kinds.size()) {
-            throw new IllegalStateException("the workload returned an unknown kind: index=" + call.kind + ", kinds=" + kinds);
+            throw new IllegalStateException(
+                    "the workload returned an unknown kind: index=" + call.kind + ", kinds=" + kinds);
         }
         return true;
     }
@@ -253,8 +261,10 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             return held.isEmpty() && session.isConnected();
         }
 
-        boolean trySend(final Call call, final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
-            final long sequence = isQuery ? session.offerQuery(buffer, offset, length) : session.offerCommand(buffer, offset, length);
+        boolean trySend(
+                final Call call, final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
+            final long sequence =
+                    isQuery ? session.offerQuery(buffer, offset, length) : session.offerCommand(buffer, offset, length);
             if (sequence >= 0) {
                 (isQuery ? queries : commands)[(int) sequence & mask] = call;
             }
@@ -263,19 +273,37 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
         int poll(final long maxWaitNs) {
             final int answered = maxWaitNs > 0 ? session.poll(maxWaitNs) : session.poll();
-            for (Held next = held.peek(); next != null && trySend(next.call(), next.isQuery(), next.bytes(), 0, next.bytes().capacity()); next = held.peek()) {
+            for (Held next = held.peek();
+                    next != null
+                            && trySend(
+                                    next.call(),
+                                    next.isQuery(),
+                                    next.bytes(),
+                                    0,
+                                    next.bytes().capacity());
+                    next = held.peek()) {
                 held.remove();
             }
             return answered;
         }
 
         @Override
-        public void onCommandReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+        public void onCommandReply(
+                final long sequence,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
             commands[(int) sequence & mask].onReply(status, buffer, offset, length);
         }
 
         @Override
-        public void onQueryReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+        public void onQueryReply(
+                final long sequence,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
             queries[(int) sequence & mask].onReply(status, buffer, offset, length);
         }
     }
@@ -327,7 +355,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
         private void send(final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
             if (isSent) {
-                throw new IllegalStateException("the workload sent two requests at once for one operation; send the second in onAnswer");
+                throw new IllegalStateException(
+                        "the workload sent two requests at once for one operation; send the second in onAnswer");
             }
             if (!client.held.isEmpty() || !client.trySend(this, isQuery, buffer, offset, length)) {
                 final byte[] bytes = new byte[length];
@@ -341,7 +370,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
         void checkSent() {
             if (!isSent) {
-                throw new IllegalStateException("the workload sent no request for an operation; call its command or query");
+                throw new IllegalStateException(
+                        "the workload sent no request for an operation; call its command or query");
             }
         }
 
@@ -356,11 +386,14 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
                 // Report an operation once, even if the workload has sent another request before it threw.
                 ofLoad = -1;
                 answeredKind = kind;
-                handler.onAnswer(tag, failure != null && kind >= 0 && kinds.size() > 1 ? kinds.get(kind) + ": " + failure : failure);
+                handler.onAnswer(
+                        tag,
+                        failure != null && kind >= 0 && kinds.size() > 1 ? kinds.get(kind) + ": " + failure : failure);
             }
         }
 
-        private @Nullable String failure(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+        private @Nullable String failure(
+                final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
             try {
                 if (status == ResponseStatus.OK) {
                     workload.onAnswer(this, buffer, offset, length);

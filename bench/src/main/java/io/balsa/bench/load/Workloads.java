@@ -1,12 +1,12 @@
 package io.balsa.bench.load;
 
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.workload.Workload;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.balsa.bench.profile.BenchSetting;
-import java.util.List;
-import io.balsa.bench.workload.Workload;
-import io.balsa.bench.profile.BenchSettings;
 
 /** Creates the workload that the settings name. */
 public final class Workloads {
@@ -22,7 +22,8 @@ public final class Workloads {
     /** Returns what to append to a profile's name, so that the history keeps workloads apart. It is empty for the default workload. */
     public static String suffix(final Map<String, String> settings) {
         return Stream.of(BenchSetting.SERVICE, BenchSetting.WORKLOAD, BenchSetting.WORKLOAD_CLIENTS)
-                .filter(setting -> !settings.getOrDefault(setting.key(), setting.defaultValue()).equals(setting.defaultValue()))
+                .filter(setting -> !settings.getOrDefault(setting.key(), setting.defaultValue())
+                        .equals(setting.defaultValue()))
                 .map(setting -> ", " + setting.key() + " " + settings.get(setting.key()))
                 .collect(Collectors.joining());
     }
@@ -44,11 +45,15 @@ public final class Workloads {
         final Workload workload = NamedClass.create(
                 "workload", name, Workload.class, "use puts, ycsb-a to ycsb-f, or the full name of a class");
         final List<String> kinds = workload.kinds();
-        final long valid = kinds.stream().filter(kind -> kind.matches("[\\w-]+")).distinct().count();
+        final long valid = kinds.stream()
+                .filter(kind -> kind.matches("[\\w-]+"))
+                .distinct()
+                .count();
         if (kinds.isEmpty() || valid < kinds.size() || workload.clients() < 1) {
-            throw new IllegalArgumentException("the workload is invalid: class=" + name + ", kinds=" + kinds + ", clients="
-                    + workload.clients() + "; it needs at least one client and one kind of operation,"
-                    + " and each kind needs its own name of letters, digits, '_' and '-'");
+            throw new IllegalArgumentException(
+                    "the workload is invalid: class=" + name + ", kinds=" + kinds + ", clients="
+                            + workload.clients() + "; it needs at least one client and one kind of operation,"
+                            + " and each kind needs its own name of letters, digits, '_' and '-'");
         }
         return workload;
     }

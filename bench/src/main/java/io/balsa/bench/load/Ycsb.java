@@ -31,7 +31,13 @@ final class Ycsb implements Workload {
     /** The note of an operation that has sent its write. */
     private static final long WRITTEN = -1;
 
-    private enum Action { READ, UPDATE, INSERT, SCAN, READ_MODIFY_WRITE }
+    private enum Action {
+        READ,
+        UPDATE,
+        INSERT,
+        SCAN,
+        READ_MODIFY_WRITE
+    }
 
     private final List<Action> actions;
     private final int firstPercent;
@@ -47,9 +53,10 @@ final class Ycsb implements Workload {
     private long records;
 
     Ycsb(final char letter, final int records, final List<Integer> valueBytes) {
-        if (valueBytes.isEmpty() || valueBytes.stream().anyMatch(size -> size < Long.BYTES || size > KvRequestLayout.MAX_VALUE_LENGTH)) {
-            throw new IllegalArgumentException("bad value: key=" + BenchSetting.WORKLOAD_VALUE_BYTES.key() + ", found=" + valueBytes
-                    + ", expected=sizes from " + Long.BYTES + " to " + KvRequestLayout.MAX_VALUE_LENGTH);
+        if (valueBytes.isEmpty()
+                || valueBytes.stream().anyMatch(size -> size < Long.BYTES || size > KvRequestLayout.MAX_VALUE_LENGTH)) {
+            throw new IllegalArgumentException("bad value: key=" + BenchSetting.WORKLOAD_VALUE_BYTES.key() + ", found="
+                    + valueBytes + ", expected=sizes from " + Long.BYTES + " to " + KvRequestLayout.MAX_VALUE_LENGTH);
         }
         actions = switch (letter) {
             case 'a', 'b' -> List.of(Action.READ, Action.UPDATE);
@@ -68,7 +75,8 @@ final class Ycsb implements Workload {
         nextRecord = records;
         this.records = records;
         this.valueBytes = valueBytes.stream().mapToInt(Integer::intValue).toArray();
-        final byte[] bytes = new byte[VALUE_OFFSET + Arrays.stream(this.valueBytes).max().orElseThrow()];
+        final byte[] bytes =
+                new byte[VALUE_OFFSET + Arrays.stream(this.valueBytes).max().orElseThrow()];
         new SplittableRandom(0).nextBytes(bytes);
         request = new UnsafeBuffer(bytes);
         request.putStringWithoutLengthAscii(KEY_OFFSET, PREFIX);
@@ -76,7 +84,9 @@ final class Ycsb implements Workload {
 
     @Override
     public List<String> kinds() {
-        return actions.stream().map(action -> action.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList();
+        return actions.stream()
+                .map(action -> action.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList();
     }
 
     @Override
@@ -99,7 +109,9 @@ final class Ycsb implements Workload {
     public int next(final Operation operation) {
         final int kind = operation.random().nextInt(100) < firstPercent ? 0 : 1;
         final Action action = actions.get(kind);
-        final long record = action == Action.INSERT ? nextRecord++ : choose(operation.random().nextDouble());
+        final long record = action == Action.INSERT
+                ? nextRecord++
+                : choose(operation.random().nextDouble());
         operation.note(action == Action.UPDATE ? WRITTEN : record);
         switch (action) {
             case UPDATE, INSERT -> put(operation, record);
@@ -144,12 +156,15 @@ final class Ycsb implements Workload {
     private void onScanned(final Operation operation, final DirectBuffer buffer, final int offset) {
         final int count = KvResponseLayout.count(buffer, offset);
         if (count < 1 || count > operation.note()) {
-            throw new IllegalStateException("a scan returned a wrong number of records: found=" + count + ", expected=1 to " + operation.note());
+            throw new IllegalStateException("a scan returned a wrong number of records: found=" + count
+                    + ", expected=1 to " + operation.note());
         }
         if (count < operation.note() && KvResponseLayout.hasMore(buffer, offset)) {
             int entry = offset + KvResponseLayout.HEADER_LENGTH;
             for (int i = 1; i < count; i++) {
-                final int held = KvResponseLayout.entryHoldsValue(buffer, entry) ? KvResponseLayout.entryValueLength(buffer, entry) : 0;
+                final int held = KvResponseLayout.entryHoldsValue(buffer, entry)
+                        ? KvResponseLayout.entryValueLength(buffer, entry)
+                        : 0;
                 entry += KvResponseLayout.ENTRY_HEADER_LENGTH + KvResponseLayout.entryKeyLength(buffer, entry) + held;
             }
             request.putBytes(SCAN_AFTER_OFFSET, buffer, entry + KvResponseLayout.ENTRY_HEADER_LENGTH, KEY_LENGTH);
@@ -158,7 +173,9 @@ final class Ycsb implements Workload {
     }
 
     private long choose(final double uniform) {
-        return readsLatest ? records - 1 - Zipfian.rank(records, uniform) : Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), initialRecords);
+        return readsLatest
+                ? records - 1 - Zipfian.rank(records, uniform)
+                : Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), initialRecords);
     }
 
     private void scan(final Operation operation, final int afterLength, final long count) {

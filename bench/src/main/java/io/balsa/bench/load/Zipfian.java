@@ -1,6 +1,5 @@
 package io.balsa.bench.load;
 
-
 /**
  * Draws ranks from 0, where rank r has a probability proportional to 1 / (r + 1)^0.99. The method is that of Gray and others, "Quickly
  * Generating Billion-Record Synthetic Databases", which YCSB uses too. Threading: stateless.

@@ -50,7 +50,12 @@ public final class MarkdownReport {
                 .append(" cores.\n");
         final RunTables tables = new RunTables(run, environment);
         for (final Table table : List.of(
-                tables.closedLoops(), tables.openLoops(), tables.operations(), tables.knee(), tables.failovers(), tables.benchmarks())) {
+                tables.closedLoops(),
+                tables.openLoops(),
+                tables.operations(),
+                tables.knee(),
+                tables.failovers(),
+                tables.benchmarks())) {
             if (!table.rows().isEmpty()) {
                 text.append("\n**").append(table.title()).append("**\n\n").append(MarkdownTables.render(table));
             }

@@ -1,12 +1,12 @@
 package io.balsa.bench.report;
 
-import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.stats.HistogramLog;
+import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.PercentileCurve;

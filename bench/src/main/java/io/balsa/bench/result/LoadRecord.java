@@ -86,7 +86,7 @@ public record LoadRecord(
             double allocatedBytesPerCommand,
             double syncsPerCommand,
             long collections,
- Map<String, LatencySummary> operations) {}
+            Map<String, LatencySummary> operations) {}
 
     /** Returns the tag that identifies a load's service times in its {@code .hlog} file. */
     public static String serviceTag(final String name) {

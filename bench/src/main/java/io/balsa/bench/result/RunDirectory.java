@@ -1,7 +1,7 @@
 package io.balsa.bench.result;
 
-import io.balsa.bench.stats.LatencyLog;
 import io.balsa.bench.stats.HistogramLog;
+import io.balsa.bench.stats.LatencyLog;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.result.EnvironmentFile;
 import io.balsa.compare.result.Json;

@@ -1,19 +1,19 @@
 package io.balsa.bench.stats;
 
-import java.nio.file.NoSuchFileException;
-import java.util.Enumeration;
-import java.util.Iterator;
-import java.io.ByteArrayInputStream;
-import java.io.SequenceInputStream;
-import java.io.InputStream;
-import java.io.BufferedReader;
 import io.balsa.compare.fork.LatencyHistogram;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.Iterator;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
@@ -47,7 +47,11 @@ public final class HistogramLog implements AutoCloseable {
 
     /** Writes an interval; {@link #close} reports a failure. */
     void append(final Histogram interval) {
-        writer.outputIntervalHistogram((interval.getStartTimeStamp() - startMs) / 1000.0, (interval.getEndTimeStamp() - startMs) / 1000.0, interval, NS_PER_MS);
+        writer.outputIntervalHistogram(
+                (interval.getStartTimeStamp() - startMs) / 1000.0,
+                (interval.getEndTimeStamp() - startMs) / 1000.0,
+                interval,
+                NS_PER_MS);
     }
 
     @Override
@@ -77,7 +81,8 @@ public final class HistogramLog implements AutoCloseable {
      */
     public static List<Histogram> read(final Path file, final String tag) throws IOException {
         final List<Histogram> intervals = new ArrayList<>();
-        try (BufferedReader log = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1); HistogramLogReader reader = new HistogramLogReader(linesOf(log, tag))) {
+        try (BufferedReader log = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1);
+                HistogramLogReader reader = new HistogramLogReader(linesOf(log, tag))) {
             long joined = 1;
             for (long number = 0; reader.nextIntervalHistogram() instanceof Histogram next; number++) {
                 if (number == joined * LatencyTrack.MOST_INTERVALS) {
@@ -101,7 +106,9 @@ public final class HistogramLog implements AutoCloseable {
     /** Returns the header and the lines of one tag. Decoding the other tags would take most of the time. */
     private static InputStream linesOf(final BufferedReader log, final String tag) {
         final String start = "Tag=" + tag + ",";
-        final Iterator<String> lines = log.lines().filter(line -> line.startsWith("#") || line.startsWith(start)).iterator();
+        final Iterator<String> lines = log.lines()
+                .filter(line -> line.startsWith("#") || line.startsWith(start))
+                .iterator();
         return new SequenceInputStream(new Enumeration<InputStream>() {
             @Override
             public boolean hasMoreElements() {

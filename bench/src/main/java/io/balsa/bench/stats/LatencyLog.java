@@ -1,18 +1,18 @@
 package io.balsa.bench.stats;
 
+import io.balsa.compare.fork.LatencyHistogram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.nio.file.Files;
-import io.balsa.compare.fork.LatencyHistogram;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.TimerTask;
-import java.util.Timer;
 
 /**
  * Writes the tracks of one measured phase to an {@code .hlog} file.
@@ -38,26 +38,33 @@ public final class LatencyLog implements AutoCloseable {
     private final Timer writer;
 
     /** Creates the file for a phase that starts at {@code startNs} on the monotonic clock. */
-    public LatencyLog(final Path path, final long startNs, final long lengthNs, final long intervalNs) throws IOException {
+    public LatencyLog(final Path path, final long startNs, final long lengthNs, final long intervalNs)
+            throws IOException {
         this.startNs = startNs;
         this.lengthNs = lengthNs;
         this.intervalNs = intervalNs;
         startEpochMs = System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(startNs - System.nanoTime());
         file = new HistogramLog(path, startEpochMs);
-        overview = lengthNs / intervalNs > LatencyTrack.MOST_INTERVALS ? new HistogramLog(overviewOf(path), startEpochMs) : null;
+        overview = lengthNs / intervalNs > LatencyTrack.MOST_INTERVALS
+                ? new HistogramLog(overviewOf(path), startEpochMs)
+                : null;
         writer = new Timer("bench-latency-log", true);
         final long periodMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNs));
-        writer.schedule(new TimerTask() {
-            @Override
-            public void run() {
-                drain();
-            }
-        }, periodMs, periodMs);
+        writer.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        drain();
+                    }
+                },
+                periodMs,
+                periodMs);
     }
 
     /** Adds a track, which also records these kinds of operation apart. Its latencies must arrive in the order of time. */
     public synchronized LatencyTrack track(final String tag, final List<String> kinds) {
-        final LatencyTrack track = new LatencyTrack(tag, startNs, lengthNs, intervalNs, startEpochMs, KEPT_INTERVALS).splitBy(kinds);
+        final LatencyTrack track =
+                new LatencyTrack(tag, startNs, lengthNs, intervalNs, startEpochMs, KEPT_INTERVALS).splitBy(kinds);
         tracks.add(track);
         return track;
     }
@@ -72,7 +79,8 @@ public final class LatencyLog implements AutoCloseable {
         writer.cancel();
         tracks.forEach(track -> track.drain(this::append, true));
         tracks.clear();
-        try (file; overview) {
+        try (file;
+                overview) {
             if (overview != null) {
                 joined.values().stream().filter(rest -> rest.getTag() != null).forEach(overview::append);
             }
@@ -85,7 +93,8 @@ public final class LatencyLog implements AutoCloseable {
             final Histogram sum = joined.computeIfAbsent(interval.getTag(), tag -> LatencyHistogram.create());
             sum.setTag(interval.getTag());
             sum.add(interval);
-            if (TimeUnit.MILLISECONDS.toNanos(sum.getEndTimeStamp() - sum.getStartTimeStamp()) >= lengthNs / LatencyTrack.MOST_INTERVALS) {
+            if (TimeUnit.MILLISECONDS.toNanos(sum.getEndTimeStamp() - sum.getStartTimeStamp())
+                    >= lengthNs / LatencyTrack.MOST_INTERVALS) {
                 overview.append(sum);
                 sum.reset();
             }

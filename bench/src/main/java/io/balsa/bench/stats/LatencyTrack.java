@@ -2,13 +2,13 @@ package io.balsa.bench.stats;
 
 import io.balsa.compare.fork.LatencyHistogram;
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.List;
-import org.HdrHistogram.Histogram;
-import java.util.LinkedHashMap;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
 
 /**
  * Records the latencies of one measured phase. There is one histogram for the whole phase, and one for each time interval.
@@ -45,11 +45,24 @@ public final class LatencyTrack {
      * @param intervalNs length of one interval
      * @param startEpochMs the wall clock's time at {@code startNs}, for the time stamps in the histogram log
      */
-    public LatencyTrack(final String tag, final long startNs, final long lengthNs, final long intervalNs, final long startEpochMs) {
-        this(tag, startNs, lengthNs, intervalNs * parts(parts(lengthNs, intervalNs), MOST_INTERVALS), startEpochMs, MOST_INTERVALS);
+    public LatencyTrack(
+            final String tag, final long startNs, final long lengthNs, final long intervalNs, final long startEpochMs) {
+        this(
+                tag,
+                startNs,
+                lengthNs,
+                intervalNs * parts(parts(lengthNs, intervalNs), MOST_INTERVALS),
+                startEpochMs,
+                MOST_INTERVALS);
     }
 
-    LatencyTrack(final String tag, final long startNs, final long lengthNs, final long intervalNs, final long startEpochMs, final int kept) {
+    LatencyTrack(
+            final String tag,
+            final long startNs,
+            final long lengthNs,
+            final long intervalNs,
+            final long startEpochMs,
+            final int kept) {
         this.tag = tag;
         this.startNs = startNs;
         this.intervalNs = intervalNs;
@@ -72,7 +85,15 @@ public final class LatencyTrack {
     public LatencyTrack splitBy(final List<String> names) {
         if (names.size() > 1) {
             for (final String name : names) {
-                kinds.put(name, new LatencyTrack(kindTag(tag, name), startNs, count * intervalNs, intervalNs, startEpochMs, ring.length));
+                kinds.put(
+                        name,
+                        new LatencyTrack(
+                                kindTag(tag, name),
+                                startNs,
+                                count * intervalNs,
+                                intervalNs,
+                                startEpochMs,
+                                ring.length));
             }
             byKind = kinds.values().toArray(byKind);
         }

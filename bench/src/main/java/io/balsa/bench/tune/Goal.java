@@ -1,7 +1,7 @@
 package io.balsa.bench.tune;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -19,7 +19,9 @@ public record Goal(int ratePerSecond, double p99Ms) {
      * only those trials count, because the race selects lucky ones.
      */
     Standing of(final String candidate, final List<TrialRecord> trials) {
-        final List<TrialRecord> own = trials.stream().filter(trial -> trial.candidate().equals(candidate)).toList();
+        final List<TrialRecord> own = trials.stream()
+                .filter(trial -> trial.candidate().equals(candidate))
+                .toList();
         final boolean isConfirmed = own.stream().anyMatch(trial -> trial.phase() == Phase.CONFIRM);
         final double[] sortedMs = own.stream()
                 .filter(trial -> !isConfirmed || trial.phase() == Phase.CONFIRM)
@@ -29,9 +31,19 @@ public record Goal(int ratePerSecond, double p99Ms) {
                 .toArray();
         final double medianMs = sortedMs.length == 0 ? Double.POSITIVE_INFINITY : sortedMs[sortedMs.length / 2];
         final boolean isMet = medianMs <= p99Ms;
-        return new Standing(isMet, String.format(Locale.ROOT, "%s %s the goal of p99 within %s ms at %,d/s: %s, %d of %d trials within the goal",
-                candidate, isMet ? "meets" : "MISSES", p99Ms, ratePerSecond,
-                Double.isFinite(medianMs) ? String.format(Locale.ROOT, "median %.3f ms", medianMs) : "too few valid trials",
-                Arrays.stream(sortedMs).filter(ms -> ms <= p99Ms).count(), sortedMs.length));
+        return new Standing(
+                isMet,
+                String.format(
+                        Locale.ROOT,
+                        "%s %s the goal of p99 within %s ms at %,d/s: %s, %d of %d trials within the goal",
+                        candidate,
+                        isMet ? "meets" : "MISSES",
+                        p99Ms,
+                        ratePerSecond,
+                        Double.isFinite(medianMs)
+                                ? String.format(Locale.ROOT, "median %.3f ms", medianMs)
+                                : "too few valid trials",
+                        Arrays.stream(sortedMs).filter(ms -> ms <= p99Ms).count(),
+                        sortedMs.length));
     }
 }

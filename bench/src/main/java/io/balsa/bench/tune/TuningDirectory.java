@@ -27,8 +27,11 @@ import java.util.List;
 public final class TuningDirectory {
     private static final String RECORD = "tuning.json";
     private static final String TRIALS = "trials.ndjson";
-    private static final Schema<TuningRecord> SEARCH =
-            new Schema<>(TuningRecord.class, "search", TuningRecord.SCHEMA_VERSION, search -> search.putIfAbsent("goalMet", search.nullNode()));
+    private static final Schema<TuningRecord> SEARCH = new Schema<>(
+            TuningRecord.class,
+            "search",
+            TuningRecord.SCHEMA_VERSION,
+            search -> search.putIfAbsent("goalMet", search.nullNode()));
     private static final Schema<TrialRecord> TRIAL = new Schema<>(TrialRecord.class, "trial", 1, trial -> {
         if (trial.get("figures") instanceof ObjectNode figures) {
             figures.put("p99Ns", figures.path("p99Ns").asLong());

@@ -1,16 +1,16 @@
 package io.balsa.bench.workload;
 
-import java.util.ArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.util.random.RandomGenerator;
-import java.util.function.Consumer;
 import io.balsa.typed.Codecs;
-import java.util.List;
-import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
-import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A random mix of the commands and queries of a {@link io.balsa.typed.TypedStateMachine}. A subclass declares it in its constructor:
@@ -79,7 +79,8 @@ public abstract class TypedWorkload<C, Q, R> implements Workload {
     }
 
     @Override
-    public final void onAnswer(final Operation operation, final DirectBuffer buffer, final int offset, final int length) {
+    public final void onAnswer(
+            final Operation operation, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         final R result = codecs.results().decode(bytes);

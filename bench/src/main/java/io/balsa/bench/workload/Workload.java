@@ -1,7 +1,7 @@
 package io.balsa.bench.workload;
 
-import org.agrona.DirectBuffer;
 import java.util.List;
+import org.agrona.DirectBuffer;
 
 /**
  * Decides what the clients of a measurement send, and checks the answers. For a typed service, extend {@link TypedWorkload}.

@@ -1,14 +1,14 @@
 package io.balsa.bench.load;
 
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.balsa.bench.stats.LatencyTrack;
+import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenLoopTest {
     private static final long US = 1_000;
@@ -108,7 +108,8 @@ class OpenLoopTest {
         }
 
         final SimulatedPort slow = new SimulatedPort(latencyMs * MS, 100_000).spacing(SECOND / 980);
-        assertThat(run(slow, slow, RATE, window).failure(RATE)).isEqualTo("rate missed: intended=1,000/s, achieved=980/s");
+        assertThat(run(slow, slow, RATE, window).failure(RATE))
+                .isEqualTo("rate missed: intended=1,000/s, achieved=980/s");
     }
 
     @ParameterizedTest

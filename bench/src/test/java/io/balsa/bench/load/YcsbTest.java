@@ -23,10 +23,15 @@ class YcsbTest {
     /** The shares of the hottest key are those of YCSB 0.17.0, for 1,000 records. */
     @ParameterizedTest
     @CsvSource({
-        "a, read update, 50, 3.9", "b, read update, 95, 3.9", "c, read, 100, 3.9", "d, read insert, 95, 12.9",
-        "e, scan insert, 95, 3.9", "f, read read-modify-write, 50, 3.9"
+        "a, read update, 50, 3.9",
+        "b, read update, 95, 3.9",
+        "c, read, 100, 3.9",
+        "d, read insert, 95, 12.9",
+        "e, scan insert, 95, 3.9",
+        "f, read read-modify-write, 50, 3.9"
     })
-    void shouldHaveTheMixAndTheSkewOfYcsb(final char letter, final String kinds, final double first, final double hottest) {
+    void shouldHaveTheMixAndTheSkewOfYcsb(
+            final char letter, final String kinds, final double first, final double hottest) {
         final Workload workload = new Ycsb(letter, 1_000, List.of(8, 100));
         final Sent sent = new Sent();
         final Map<String, Integer> keys = new HashMap<>();
@@ -56,26 +61,35 @@ class YcsbTest {
         private String key = "";
 
         @Override
-        public long number() { return 0; }
+        public long number() {
+            return 0;
+        }
 
         @Override
-        public int kind() { return 0; }
+        public int kind() {
+            return 0;
+        }
 
         @Override
-        public RandomGenerator random() { return random; }
+        public RandomGenerator random() {
+            return random;
+        }
 
         @Override
         public void note(final long value) {}
 
         @Override
-        public long note() { return 0; }
+        public long note() {
+            return 0;
+        }
 
         @Override
         public void command(final DirectBuffer buffer, final int offset, final int length) {}
 
         @Override
         public void query(final DirectBuffer buffer, final int offset, final int length) {
-            key = buffer.getStringWithoutLengthAscii(KvRequestLayout.HEADER_LENGTH, length - KvRequestLayout.HEADER_LENGTH);
+            key = buffer.getStringWithoutLengthAscii(
+                    KvRequestLayout.HEADER_LENGTH, length - KvRequestLayout.HEADER_LENGTH);
         }
     }
 }

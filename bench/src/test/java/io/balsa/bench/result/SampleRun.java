@@ -186,7 +186,8 @@ public final class SampleRun {
                         21.3,
                         0.4,
                         2.9,
- 0, Map.of()),
+                        0,
+                        Map.of()),
                 events(),
                 file);
     }

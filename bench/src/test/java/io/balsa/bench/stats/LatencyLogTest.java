@@ -1,14 +1,15 @@
 package io.balsa.bench.stats;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import java.nio.file.Path;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.HdrHistogram.Histogram;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 class LatencyLogTest {
     private static final long SECOND = 1_000_000_000;
@@ -28,14 +29,18 @@ class LatencyLogTest {
                 track.record(second * SECOND, 1_000L + second, second == 400 ? 1 : 0);
                 log.drain();
             }
-            assertThat(Files.readAllLines(file)).filteredOn(line -> line.startsWith("Tag=day,")).hasSize(599);
+            assertThat(Files.readAllLines(file))
+                    .filteredOn(line -> line.startsWith("Tag=day,"))
+                    .hasSize(599);
         }
 
         final List<Histogram> read = HistogramLog.read(file, "day");
         assertThat(read).hasSize(300).allMatch(interval -> interval.getTotalCount() == 2);
-        assertThat(read).allMatch(interval -> Math.abs(interval.getEndTimeStamp() - interval.getStartTimeStamp() - 2_000) <= 1);
+        assertThat(read)
+                .allMatch(interval -> Math.abs(interval.getEndTimeStamp() - interval.getStartTimeStamp() - 2_000) <= 1);
         assertThat(HistogramLog.sum(read)).isEqualTo(track.total());
-        assertThat(HistogramLog.read(file, "day.op.rare").get(200).getTotalCount()).isOne();
+        assertThat(HistogramLog.read(file, "day.op.rare").get(200).getTotalCount())
+                .isOne();
         final List<Histogram> overview = HistogramLog.read(LatencyLog.shortestOf(file), "day");
         assertThat(overview).extracting(Histogram::getTotalCount).containsExactly(169L, 169L, 169L, 93L);
         assertThat(HistogramLog.sum(overview)).isEqualTo(track.total());
@@ -51,7 +56,8 @@ class LatencyLogTest {
             }
         }
 
-        assertThat(HistogramLog.sum(HistogramLog.read(file, "day")).getTotalCount()).isEqualTo(200);
+        assertThat(HistogramLog.sum(HistogramLog.read(file, "day")).getTotalCount())
+                .isEqualTo(200);
     }
 
     @Test
@@ -60,6 +66,7 @@ class LatencyLogTest {
         track.record(DAY / 2, 1_000);
 
         assertThat(track.intervals()).hasSize(LatencyTrack.MOST_INTERVALS);
-        assertThat(track.intervals().get(LatencyTrack.MOST_INTERVALS / 2).getTotalCount()).isOne();
+        assertThat(track.intervals().get(LatencyTrack.MOST_INTERVALS / 2).getTotalCount())
+                .isOne();
     }
 }

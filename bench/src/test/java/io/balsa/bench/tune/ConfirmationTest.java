@@ -15,7 +15,11 @@ class ConfirmationTest {
     private static Figures figures(final int block, final int trial, final double throughput, final double tail) {
         final double noise = 1 + 0.01 * ((block * 7 + trial * 5) % 4);
         return new Figures(
-                throughput * noise / (1 + 0.1 * block), 1_000_000, Math.round(tail * 4_000_000 * noise), Math.round(tail * 8_000_000 * noise), 50 * noise);
+                throughput * noise / (1 + 0.1 * block),
+                1_000_000,
+                Math.round(tail * 4_000_000 * noise),
+                Math.round(tail * 8_000_000 * noise),
+                50 * noise);
     }
 
     private static List<Confirmation.Block> blocks(final int count, final double throughput, final double tail) {
@@ -35,7 +39,8 @@ class ConfirmationTest {
     @Test
     void shouldLetALowerP99CostThroughput() {
         assertThat(Confirmation.of(Objective.P99, blocks(8, 0.5, 0.5)).better()).isTrue();
-        assertThat(Confirmation.of(Objective.P999, blocks(8, 0.5, 0.5)).better()).isFalse();
+        assertThat(Confirmation.of(Objective.P999, blocks(8, 0.5, 0.5)).better())
+                .isFalse();
     }
 
     @Test
