@@ -89,10 +89,13 @@ public final class RaftStatus {
      * is committed and durable up to that index. Earlier results stay valid.
      *
      * <p>The result is 0 while the current term is not durable. After a crash, a leader of an older term could otherwise replace reported
-     * entries. This node would then be told that it has lost them, and would not vote.
+     * entries. This node would then be told that it has lost them, and would not vote. The result is also 0 during
+     * {@link Raft#holdMessages}.
      */
     public long reportableIndex() {
-        return state.isHardStateDurable() ? Math.min(state.commitIndex(), state.persistedIndex()) : 0;
+        return state.isHardStateDurable() && !state.persistence().holdsMessages()
+                ? Math.min(state.commitIndex(), state.persistedIndex())
+                : 0;
     }
 
     /** Returns whether the current term and vote are durable. */

@@ -38,7 +38,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
  * <p>The monitor is held during a write. The first write to a segment also syncs the previous segment and the new header. The sync thread
- * may wait for the monitor. The appender waits for it if the memory is full. The monitor is not held while the active segment's entries are
+ * may wait for the monitor. A {@link QueuedLog} avoids it during these syncs. The monitor is not held while the active segment's entries are
  * synced.
  */
 final class AppendBuffer {
@@ -90,7 +90,7 @@ final class AppendBuffer {
      * frame is longer than the whole memory, the memory grows, so call {@link #memory()} afterwards.
      */
     int claim(final int alignedLength) throws IOException {
-        if (end - base + alignedLength > capacity) {
+        if (!fits(alignedLength)) {
             synchronized (this) {
                 write();
                 base = end;
@@ -100,6 +100,11 @@ final class AppendBuffer {
             }
         }
         return end - base;
+    }
+
+    /** Returns whether this many more bytes fit into the memory without a write. Appender only. */
+    boolean fits(final int length) {
+        return end - base + length <= capacity;
     }
 
     /**

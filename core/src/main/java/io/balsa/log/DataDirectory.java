@@ -8,13 +8,13 @@ import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a node, in one directory that only one process uses at a time.
@@ -22,9 +22,9 @@ import org.agrona.CloseHelper;
  * <pre>
  *   LOCK             locked while a process uses the directory; holds its process id
  *   node.id          the owner, whether it is a witness, and the first members, see {@link IdentityFile}
- *   hard-state       term and vote, see {@link HardStateFile}
+ *   hard-state       term and vote, see {@link StateFile}
  *   catch-up         after a loss of data: the index that the log must reach again before the node votes; otherwise 0
- *   membership       the index of the last membership that took effect, see {@link IndexMark}
+ *   membership       the index of the last membership that took effect
  *   peers            the last known log index of each other member, see {@link PeerIndexFile}
  *   addresses        the addresses that the members announced; written by the package node; may be missing
  *   origin           the random number that identifies the cluster's log, see {@link LogOrigin}
@@ -42,8 +42,6 @@ import org.agrona.CloseHelper;
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK_FILE = "LOCK";
-    private static final String HARD_STATE_FILE = "hard-state";
-    private static final String PEERS_FILE = "peers";
     private static final String LOG_DIRECTORY = Damage.LOG_DIRECTORY;
 
     private final Disk disk;
@@ -51,29 +49,19 @@ public final class DataDirectory implements AutoCloseable {
     private final LogConfig config;
     private final DiskLock lock;
     private final StorageIdentity identity;
-    /**
-     * The files of {@code catchUpMark} and {@code membershipMark} stay open. All nodes write the membership mark when they apply
-     * the same log entry. If they opened the file at that moment, a lack of file descriptors could stop all nodes together.
-     */
-    private final IndexMark.Writer catchUpMark;
-
-    private final IndexMark.Writer membershipMark;
+    private @Nullable ReplicaFiles state;
 
     private DataDirectory(
             final Disk disk,
             final Path path,
             final LogConfig config,
             final DiskLock lock,
-            final StorageIdentity identity,
-            final IndexMark.Writer catchUpMark,
-            final IndexMark.Writer membershipMark) {
+            final StorageIdentity identity) {
         this.disk = disk;
         this.path = path;
         this.config = config;
         this.lock = lock;
         this.identity = identity;
-        this.catchUpMark = catchUpMark;
-        this.membershipMark = membershipMark;
     }
 
     /**
@@ -94,23 +82,21 @@ public final class DataDirectory implements AutoCloseable {
             final LogConfig config,
             final int... firstMembers) {
         final DiskLock lock = lock(disk, path);
-        IndexMark.Writer catchUpMark = null;
-        IndexMark.Writer membershipMark = null;
         boolean done = false;
         try {
             final StorageIdentity identity =
                     identify(disk, path, new StorageIdentity(clusterId, nodeId, newIncarnation), firstMembers, config);
             syncNames(disk, path);
-            catchUpMark = IndexMark.CATCH_UP.openToWrite(disk, path, identity);
-            membershipMark = IndexMark.MEMBERSHIP.openToWrite(disk, path, identity);
+            // Check the marks here: without them, even a repair of the log cannot save this node.
+            StateFile.CATCH_UP.read(disk, path, identity);
+            StateFile.MEMBERSHIP.read(disk, path, identity);
             prepareOrigin(disk, path, identity);
             done = true;
-            return new DataDirectory(disk, path, config, lock, identity, catchUpMark, membershipMark);
+            return new DataDirectory(disk, path, config, lock, identity);
         } catch (final IOException e) {
             throw unusable(path, e);
         } finally {
             if (!done) {
-                CloseHelper.quietCloseAll(membershipMark, catchUpMark);
                 unlock(lock, path);
             }
         }
@@ -148,8 +134,8 @@ public final class DataDirectory implements AutoCloseable {
             if (stored.isWitness() == isWitness) {
                 return;
             }
-            if (DirectoryOwner.hasPromised(disk, path, identity, config)) {
-                throw DirectoryOwner.otherKind(path, stored.isWitness());
+            if (hasPromised(disk, path, identity, config)) {
+                throw otherKind(path, stored.isWitness());
             }
             new IdentityFile(identity, true, stored.firstMembers(), isWitness).write(disk, path);
         } catch (final IOException e) {
@@ -157,23 +143,21 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Opens the hard state. The caller must close it. */
-    public HardStateFile openHardState() {
-        return HardStateFile.open(disk, path.resolve(HARD_STATE_FILE), identity);
+    /** Returns the state in the small files. The first call opens them, and they are closed with the directory. */
+    public ReplicaState state() {
+        try {
+            if (state == null) {
+                state = new ReplicaFiles(disk, path, identity);
+            }
+            return state;
+        } catch (final IOException e) {
+            throw unusable(path, e);
+        }
     }
 
     /** Opens and recovers the log. The caller must close it. */
     public SegmentedLog openLog() {
         return SegmentedLog.open(disk, path.resolve(LOG_DIRECTORY), identity, config);
-    }
-
-    /** Opens the file with the log indexes of the other members. The caller must close the file. */
-    public PeerIndexFile openPeerIndexes() {
-        try {
-            return PeerIndexFile.open(disk, path.resolve(PEERS_FILE), identity);
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
     }
 
     /**
@@ -183,80 +167,7 @@ public final class DataDirectory implements AutoCloseable {
      * @param random provides the number for a new origin; if it returns 0, this node creates no origin and leaves that to a later leader
      */
     public LogOrigin openOrigin(final SegmentedLog log, final LongSupplier random) {
-        return new LogOrigin(log, OriginMark.read(disk, path, identity), random, this::noteOrigin);
-    }
-
-    /**
-     * Records that the node was restored from a backup, and that its new log starts after {@code index}. The origin (random id) of the
-     * earlier log is no longer valid.
-     */
-    public void beginAfter(final long index) {
-        noteOrigin(new OriginMark(new Origin(Origin.NONE.number(), index, 0), false));
-    }
-
-    private void noteOrigin(final OriginMark mark) {
-        try {
-            OriginMark.write(disk, path, identity, mark);
-        } catch (final DiskFullException | FileSystemException e) {
-            // The disk is full or too many files are open. Ignore the failed write: the origin is also in the log, or a
-            // leader sends it again.
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
-    }
-
-    /** Returns the index that a repaired node must reach again before it votes, campaigns or counts for a majority; 0 for none. */
-    public long mustCatchUpTo() {
-        try {
-            return IndexMark.CATCH_UP.read(disk, path, identity);
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
-    }
-
-    /**
-     * Durably records that the node acknowledged entries up to an index but no longer has them.
-     *
-     * @param index the last lost index, not below {@link #mustCatchUpTo}
-     */
-    public void mustCatchUp(final long index) {
-        mark(catchUpMark, index, 0);
-    }
-
-    /** Durably records that the node again has the entries that it had lost. */
-    public void caughtUp() {
-        mark(catchUpMark, 0, 0);
-    }
-
-    /** Returns the index of the last membership change that took effect, 0 for none. The log is committed up to this index. */
-    public long membershipIndex() {
-        try {
-            return IndexMark.MEMBERSHIP.read(disk, path, identity);
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
-    }
-
-    /** Returns the term of the entry at {@link #membershipIndex()}, 0 if unknown. */
-    public long membershipTerm() {
-        try {
-            return IndexMark.MEMBERSHIP.readTerm(disk, path, identity);
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
-    }
-
-    /** Durably records a committed entry that changes the membership. */
-    public void membershipIndex(final long index, final long term) {
-        mark(membershipMark, index, term);
-    }
-
-    private void mark(final IndexMark.Writer mark, final long index, final long term) {
-        try {
-            mark.write(index, term);
-        } catch (final IOException e) {
-            throw unusable(path, e);
-        }
+        return new LogOrigin(log, state().readOrigin(), random, state()::writeOrigin);
     }
 
     /**
@@ -266,6 +177,9 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StorageException if the log is intact, or if one of its files belongs to another node or version
      */
     public LogRepair.Outcome repairLog(final NewestSnapshot snapshot) {
+        // The repair changes the loss mark, so the state must be read again.
+        CloseHelper.close(state);
+        state = null;
         try {
             return new LogRepair(disk, path, identity, config, snapshot).run();
         } catch (final IOException e) {
@@ -280,16 +194,6 @@ public final class DataDirectory implements AutoCloseable {
         } catch (final IOException e) {
             throw StorageException.of("log cannot be inspected", path, e);
         }
-    }
-
-    /** Returns the path of the file with term and vote. */
-    static Path hardStateOf(final Path dataDirectory) {
-        return dataDirectory.resolve(HARD_STATE_FILE);
-    }
-
-    /** Returns the path of the file with the log indexes of the other members. */
-    static Path peersOf(final Path dataDirectory) {
-        return dataDirectory.resolve(PEERS_FILE);
     }
 
     /** Returns the path of the log directory. */
@@ -320,16 +224,16 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns whether another directory shares these files through hard links. If so, changes here also change that directory. */
     public boolean isShared() {
         try {
-            return disk.hasOtherNames(hardStateOf(path));
+            return disk.hasOtherNames(StateFile.HARD_STATE.pathIn(path));
         } catch (final IOException e) {
             throw unusable(path, e);
         }
     }
 
-    /** Unlocks the directory; log and hard state must already be closed. */
+    /** Unlocks the directory; the log must already be closed. */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(membershipMark, catchUpMark);
+        CloseHelper.close(state);
         unlock(lock, path);
     }
 
@@ -382,19 +286,65 @@ public final class DataDirectory implements AutoCloseable {
         final Path file = IdentityFile.pathIn(path);
         if (disk.exists(file)) {
             final IdentityFile stored = IdentityFile.read(disk, path);
-            final boolean isOwner = DirectoryOwner.isSame(asked, stored.identity());
+            final boolean isOwner = isSame(asked, stored.identity());
             if (isOwner && stored.complete()) {
                 settleFirstMembers(disk, path, stored, firstMembers, config);
                 return stored.identity();
             }
-            if (!isOwner && stored.complete() && DirectoryOwner.hasPromised(disk, path, stored.identity(), config)) {
-                throw DirectoryOwner.another(path, asked, stored.identity());
+            if (!isOwner && stored.complete() && hasPromised(disk, path, stored.identity(), config)) {
+                throw another(path, asked, stored.identity());
             }
         } else {
             refuseLeftovers(disk, path, file);
         }
         make(disk, path, asked, firstMembers, config);
         return asked;
+    }
+
+    /**
+     * Returns whether node id and cluster id are equal. Ignores the incarnation (the random number of the directory), which a starting node
+     * does not know yet.
+     */
+    private static boolean isSame(final StorageIdentity asked, final StorageIdentity found) {
+        return found.clusterId() == asked.clusterId() && found.nodeId() == asked.nodeId();
+    }
+
+    /** Returns the exception for a directory that has another owner. */
+    private static StorageException another(final Path path, final StorageIdentity asked, final StorageIdentity found) {
+        return found.clusterId() == asked.clusterId()
+                ? new StorageException("data directory belongs to another node: path=" + path + ", expected node "
+                        + asked.nodeId() + ", found node " + found.nodeId()
+                        + "; use another directory, or correct the node id")
+                : new StorageException("data directory belongs to another cluster: path=" + path + ", expected cluster "
+                        + asked.clusterId() + ", found cluster " + found.clusterId()
+                        + "; use another directory, or correct the cluster id");
+    }
+
+    /** Returns the exception for a full node that opens a witness's directory, or a witness that opens a full node's directory. */
+    private static StorageException otherKind(final Path path, final boolean isOfWitness) {
+        return new StorageException((isOfWitness
+                        ? "data directory belongs to a witness, and contains no data: path=" + path + "; set witness=1"
+                        : "data directory belongs to a full node: path=" + path + "; remove the setting witness")
+                + ", or remove this member and add a new one, with another id and an empty directory");
+    }
+
+    /**
+     * Returns whether a node has voted or stored an entry in a directory. If not, a node with another id may use the directory. Such an
+     * unused directory was probably created with a wrong node id or cluster id.
+     */
+    private static boolean hasPromised(
+            final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {
+        return StateFile.HARD_STATE.inspect(disk, path, identity).stream()
+                        .anyMatch(slot -> slot == null || slot.term() > 0)
+                || hasEntries(disk, path, identity, config);
+    }
+
+    /** Returns whether the log of a node has, or had, any entries. */
+    private static boolean hasEntries(
+            final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {
+        try (SegmentedLog log = SegmentedLog.open(disk, logOf(path), identity, config)) {
+            return log.lastIndex() > 0;
+        }
     }
 
     /**
@@ -412,7 +362,7 @@ public final class DataDirectory implements AutoCloseable {
         if (firstMembers.length == 0 || Arrays.equals(firstMembers, stored.firstMembers())) {
             return;
         }
-        if (stored.firstMembers().length > 0 && DirectoryOwner.hasEntries(disk, path, stored.identity(), config)) {
+        if (stored.firstMembers().length > 0 && hasEntries(disk, path, stored.identity(), config)) {
             final String began = text(stored.firstMembers());
             throw new StorageException("the cluster began with other members: path=" + path + ", then=" + began
                     + ", now first.members=" + text(firstMembers) + "; set first.members=" + began
@@ -426,9 +376,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void refuseLeftovers(final Disk disk, final Path path, final Path file) {
-        for (final String name : new String[] {HARD_STATE_FILE, LOG_DIRECTORY}) {
-            if (disk.exists(path.resolve(name))) {
-                throw Damage.missing(file, path.resolve(name).toString());
+        for (final Path leftover : List.of(StateFile.HARD_STATE.pathIn(path), logOf(path))) {
+            if (disk.exists(leftover)) {
+                throw Damage.missing(file, leftover.toString());
             }
         }
     }
@@ -441,14 +391,14 @@ public final class DataDirectory implements AutoCloseable {
             final LogConfig config)
             throws IOException {
         new IdentityFile(identity, false, firstMembers, false).write(disk, path);
-        for (final Path old : List.of(OriginMark.pathIn(path), path.resolve(PEERS_FILE))) {
+        for (final Path old : List.of(OriginMark.pathIn(path), PeerIndexFile.pathIn(path))) {
             if (disk.exists(old)) {
                 disk.delete(old);
             }
         }
-        HardStateFile.create(disk, path.resolve(HARD_STATE_FILE), identity);
-        IndexMark.CATCH_UP.create(disk, path, identity);
-        IndexMark.MEMBERSHIP.create(disk, path, identity);
+        for (final StateFile file : StateFile.values()) {
+            file.create(disk, path, identity);
+        }
         SegmentedLog.create(disk, path.resolve(LOG_DIRECTORY), identity, config);
         disk.syncDirectory(path);
         new IdentityFile(identity, true, firstMembers, false).write(disk, path);

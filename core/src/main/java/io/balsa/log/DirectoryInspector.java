@@ -45,7 +45,7 @@ public final class DirectoryInspector {
     public static long othersIndex(final Disk disk, final Path directory) {
         try {
             return PeerIndexFile.highestIndex(
-                    disk, DataDirectory.peersOf(directory), DataDirectory.identityOf(disk, directory));
+                    disk, PeerIndexFile.pathIn(directory), DataDirectory.identityOf(disk, directory));
         } catch (final IOException e) {
             throw StorageException.of(
                     "the file with the log indexes of the other members cannot be read", directory, e);
@@ -64,25 +64,27 @@ public final class DirectoryInspector {
             final Supplier<NewestSnapshot> newestSnapshot,
             final LongConsumer progress) {
         final StorageIdentity identity = DataDirectory.identityOf(disk, directory);
-        List<@Nullable HardStateSlot> slots = List.of();
+        final List<@Nullable HardStateSlot> slots = new ArrayList<>();
         String hardStateDamage = null;
         try {
-            slots = HardStateFile.inspect(disk, DataDirectory.hardStateOf(directory), identity);
+            for (final StateFile.Slot slot : StateFile.HARD_STATE.inspect(disk, directory, identity)) {
+                slots.add(slot == null ? null : new HardStateSlot(slot.sequence(), slot.term(), (int) slot.value()));
+            }
             if (slots.stream().allMatch(slot -> slot == null)) {
-                hardStateDamage = "hard state is damaged: file=" + DataDirectory.hardStateOf(directory)
+                hardStateDamage = "hard state is damaged: file=" + StateFile.HARD_STATE.pathIn(directory)
                         + ", expected=a term and a vote, found=wrong checksums in both slots; replace this node";
             }
         } catch (final StorageException e) {
             hardStateDamage = e.getMessage();
         }
         final List<String> otherDamage = new ArrayList<>();
-        noteDamage(otherDamage, () -> IndexMark.MEMBERSHIP.read(disk, directory, identity));
-        noteDamage(otherDamage, () -> PeerIndexFile.highestIndex(disk, DataDirectory.peersOf(directory), identity));
+        noteDamage(otherDamage, () -> StateFile.MEMBERSHIP.read(disk, directory, identity));
+        noteDamage(otherDamage, () -> PeerIndexFile.highestIndex(disk, PeerIndexFile.pathIn(directory), identity));
         long mustCatchUpTo = 0;
         String catchUpDamage = null;
         try {
-            mustCatchUpTo = IndexMark.CATCH_UP.read(disk, directory, identity);
-        } catch (final IOException | StorageException e) {
+            mustCatchUpTo = StateFile.CATCH_UP.read(disk, directory, identity).value();
+        } catch (final StorageException e) {
             catchUpDamage = e.getMessage();
         }
         return new DirectoryInspection(

@@ -27,7 +27,7 @@ public interface LogCursor {
      * Like {@link #next}, but never waits for a sync.
      *
      * @return false if the next entry is after {@code lastIndex}, or if the next entry cannot be read before the next
-     *     {@link LogStore#force} or {@link LogStore#flush}
+     *     {@link DurableLog#force} or {@link DurableLog#flush}
      */
     default boolean tryNext(final long lastIndex) {
         return next(lastIndex);

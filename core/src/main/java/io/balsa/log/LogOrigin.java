@@ -3,6 +3,8 @@ package io.balsa.log;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
@@ -28,6 +30,14 @@ public final class LogOrigin {
     private final Consumer<OriginMark> keeper;
 
     private Runnable beforeOtherLog = () -> {};
+    private Executor writer = Runnable::run;
+
+    /** Number of marks that the writer has not made durable yet. */
+    private final AtomicInteger unstoredCount = new AtomicInteger();
+
+    /** Whether the awaited snapshot was discarded, and no transfer has started since then. */
+    private boolean isDiscarded;
+
     private Origin origin;
     private boolean isCommitted;
     /**
@@ -100,6 +110,16 @@ public final class LogOrigin {
      */
     public void beforeOtherLog(final Runnable discardSnapshot) {
         beforeOtherLog = discardSnapshot;
+    }
+
+    /** Sets what runs the writes of the origin's file, in their order. By default, the caller waits for each write. */
+    public void writeWith(final Executor newWriter) {
+        writer = newWriter;
+    }
+
+    /** Returns whether all writes of the origin's file have ended. Any thread. */
+    public boolean isStored() {
+        return unstoredCount.get() == 0;
     }
 
     /** Returns the origin, or {@link Origin#NONE}. */
@@ -185,7 +205,7 @@ public final class LogOrigin {
             frameOffset += EntryFrame.align(EntryFrame.length(frames, frameOffset));
         }
         if (isOtherThanAwaited(origin)) {
-            beforeOtherLog.run();
+            discardAwaited();
         }
     }
 
@@ -208,6 +228,7 @@ public final class LogOrigin {
         if (!isCommitted && !noted.equals(leaders) && (noted.isKnown() || leaders.isKnown())) {
             note(leaders, true);
         }
+        isDiscarded = false;
     }
 
     /**
@@ -244,11 +265,22 @@ public final class LogOrigin {
 
     private void note(final Origin committed, final boolean isAwaited) {
         if (isOtherThanAwaited(committed)) {
-            beforeOtherLog.run();
+            discardAwaited();
         }
         final OriginMark newMark = new OriginMark(committed, isAwaited);
-        keeper.accept(newMark);
+        unstoredCount.incrementAndGet();
+        writer.execute(() -> {
+            keeper.accept(newMark);
+            unstoredCount.decrementAndGet();
+        });
         mark = newMark;
+    }
+
+    private void discardAwaited() {
+        if (!isDiscarded) {
+            isDiscarded = true;
+            beforeOtherLog.run();
+        }
     }
 
     private void change(final Origin newOrigin, final boolean committed) {

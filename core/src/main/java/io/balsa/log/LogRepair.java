@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * begins with the first segment after the damage, and no entry is lost.
  *
  * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the repair first records the loss in a mark, see
- * {@link IndexMark#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair
+ * {@link StateFile#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair
  * has three steps, each durable before the next:
  *
  * <ol>
@@ -102,7 +102,10 @@ public final class LogRepair {
         final LogInspection usable = inspectUsable();
         final boolean isComplete = isComplete(usable);
         final long until = mustCatchUpTo(damaged, isComplete);
-        IndexMark.CATCH_UP.write(disk, root, identity, until);
+        try (StateFile.Writer mark = StateFile.CATCH_UP.open(disk, root, identity)) {
+            mark.store(0, until);
+            mark.force();
+        }
         final Path removedTo = makeRemovedDirectory();
         move(firstSegment(damaged), firstSegment(usable), removedTo);
         final SegmentReport lossy = usable.firstLossy();
@@ -164,7 +167,7 @@ public final class LogRepair {
     }
 
     private long mustCatchUpTo(final LogInspection inspection, final boolean isComplete) throws IOException {
-        final long earlier = IndexMark.CATCH_UP.read(disk, root, identity);
+        final long earlier = StateFile.CATCH_UP.read(disk, root, identity).value();
         return isComplete ? earlier : Math.max(earlier, highestIndex(disk, inspection));
     }
 

@@ -20,6 +20,9 @@ final class LogRoom {
 
     private static final int RESERVED_PART = 64;
 
+    /** The next file is overdue in the last quarter of a segment. That quarter takes the entries that arrive until the file exists. */
+    private static final int LAST_PART = 4;
+
     /**
      * Free space that is reserved on a copy-on-write file system: several times the default append buffer, plus the small files of the
      * node.
@@ -49,9 +52,35 @@ final class LogRoom {
 
     /** Returns whether the log has room to append a batch of frames with the given total length. May create the next segment's file. */
     boolean isFor(final int frameBytes) {
-        final int reservedBytes = Math.max(LEAST_RESERVED_BYTES, tail.segment().capacity() / RESERVED_PART);
+        return existsFor(frameBytes) || (wantSpareFor(frameBytes) && hasSpare(frameBytes + LEAST_RESERVED_BYTES));
+    }
+
+    /** Like {@link #isFor}, but counts only the files that exist. */
+    boolean existsFor(final int frameBytes) {
         return roomToOverwrite.isEnough()
-                && (tail.room() - reservedBytes >= frameBytes || hasSpare(frameBytes + LEAST_RESERVED_BYTES));
+                && (freeBytes() >= frameBytes || allocator.isSpareMade(frameBytes + LEAST_RESERVED_BYTES));
+    }
+
+    /**
+     * Asks for the next file if frames of this length need it, or reach the last part of the active segment while that file is missing.
+     *
+     * @return whether the file should be created now. After a failure, only the segment agent tries again
+     */
+    boolean wantSpareFor(final int frameBytes) {
+        final int leftBytes = freeBytes() - frameBytes;
+        if (leftBytes >= tail.segment().capacity() / LAST_PART) {
+            return false;
+        }
+        final int neededBytes = leftBytes < 0 ? frameBytes + LEAST_RESERVED_BYTES : 0;
+        if (allocator.isSpareMade(neededBytes) || !roomToOverwrite.isEnough()) {
+            return false;
+        }
+        allocator.want(neededBytes);
+        return allocator.refusal().isEmpty();
+    }
+
+    private int freeBytes() {
+        return tail.room() - Math.max(LEAST_RESERVED_BYTES, tail.segment().capacity() / RESERVED_PART);
     }
 
     /**

@@ -181,6 +181,11 @@ final class LogSegment {
             file.file().writeZeroes(offset, end - offset);
         }
         file.file().force();
+        endAt(offset);
+    }
+
+    /** Removes everything from {@code offset} on. Changes only this object; {@link #cut} changes the file. */
+    void endAt(final int offset) {
         index.truncate(offset);
         lastIndex = OPEN;
         written = offset;

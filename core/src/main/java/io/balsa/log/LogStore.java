@@ -1,15 +1,14 @@
 package io.balsa.log;
 
 import io.balsa.disk.StorageException;
-import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
  * Stores the replicated log: entries are appended at the end, read at any index, and removed at either end.
  *
  * <p>Threading: only one thread may append entries, truncate the log and call {@code map}. This thread is called the appender; in a node,
- * it is the consensus thread. At the same time, a second thread may call {@link #force} and {@link #flush}, and a third thread may call
- * {@link #prepare}. Each {@link LogCursor} belongs to one thread and reads only committed entries, which are never truncated.
+ * it is the consensus thread. At the same time, a second thread may call {@link DurableLog#force}, and a third thread may call
+ * {@link SegmentedLog#prepare}. Each {@link LogCursor} belongs to one thread and reads only committed entries, which are never truncated.
  *
  * <p>Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until the next call that appends, maps, truncates,
  * compacts, resets or closes.
@@ -28,17 +27,6 @@ public interface LogStore extends AutoCloseable {
     default long baseIndex() {
         return firstIndex() - 1;
     }
-
-    /**
-     * Returns the first index of the longest range of entries that ends at {@code untilIndex} and fits into {@code bytes}. Each file in the
-     * range counts with its full size. The file with {@code untilIndex} is always included.
-     *
-     * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
-     */
-    long firstIndexWithin(long bytes, long untilIndex);
-
-    /** Returns the term of the entry at {@link #baseIndex()}, 0 if there was none. */
-    long baseTerm();
 
     /**
      * Appends an entry, with its header and checksum.
@@ -61,35 +49,21 @@ public interface LogStore extends AutoCloseable {
     void appendFrames(long firstIndex, int entryCount, DirectBuffer frames, int offset, int length);
 
     /**
-     * Removes all entries from {@code fromIndex} on, inclusive. All these entries must be uncommitted. The change is durable when the
-     * method returns.
+     * Removes all entries from {@code fromIndex} on, inclusive. All these entries must be uncommitted. The change is durable before any
+     * later entry is written.
      */
     void truncateSuffix(long fromIndex);
 
     /**
      * Removes the oldest entries. A durable snapshot must cover them. The log may keep some of them, because it removes only whole files.
      *
-     * <p>{@link #firstIndex()} changes at once. {@link #prepare} deletes the files and makes the change durable, step by step. So after a
+     * <p>{@link #firstIndex()} changes at once. The segment agent deletes the files and makes the change durable, step by step. So after a
      * crash, some of the removed entries may be in the log again.
      *
      * @param firstIndexToKeep first index that is still needed, at most {@code lastIndex() + 1}; cursors read only from here on
      * @return {@link #firstIndex()}, which is at most {@code firstIndexToKeep} unless it was already higher
      */
     long compactPrefix(long firstIndexToKeep);
-
-    /**
-     * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable. Before
-     * the call, the log must either end before that entry, or have a different term at that index.
-     *
-     * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
-     * disk has written the change. No cursor may be used meanwhile. Afterwards, call {@link LogCursor#seek} on each cursor before it reads
-     * again.
-     *
-     * @param index index of the last entry in the snapshot, at least 1. It must not be below {@link #baseIndex()}, because the entries up
-     *     to there are committed
-     * @param term term of that entry, at least 1
-     */
-    void reset(long index, long term);
 
     /**
      * Sets {@code range} to the frames of consecutive entries, starting at {@code fromIndex}. The range is one contiguous block of memory,
@@ -102,45 +76,6 @@ public interface LogStore extends AutoCloseable {
      */
     int map(long fromIndex, int maxEntries, int maxBytes, LogRange range);
 
-    /** Creates a cursor with its own position; it is closed together with the store. */
-    LogCursor newCursor();
-
-    /** Makes every entry appended before this call durable. Blocks until the disk has written these entries. */
-    void force();
-
-    /**
-     * Writes every entry appended before this call to the operating system. The entries then survive the end of the process, but not a
-     * power cut. An implementation may also sync them.
-     */
-    default void flush() {
-        force();
-    }
-
-    /** Returns whether {@link #flush} would be fast: it has few entries to write, and need not wait for a sync. Appender only. */
-    default boolean isFlushShort() {
-        return false;
-    }
-
-    /**
-     * Does one small step of background work, if any is due: prepares the next log file, or cleans up after a compaction.
-     *
-     * @return whether a step was done
-     */
-    default boolean prepare() {
-        return false;
-    }
-
-    /**
-     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that all entries up to the recorded
-     * entry were written completely. This method is called periodically, on the same thread as {@link #prepare}.
-     */
-    default void checkpoint() {}
-
-    /** Returns whether {@link #prepare} has work to do. Any thread. */
-    default boolean isStepDue() {
-        return false;
-    }
-
     /**
      * Returns whether there is room for this many bytes of frames. Without room, an append fails and the log stops working. So callers that
      * can reject an entry should check first, and accept entries again once there is room. The log keeps a small reserve for entries that
@@ -150,27 +85,17 @@ public interface LogStore extends AutoCloseable {
         return true;
     }
 
+    /**
+     * Returns whether the log can only decide after a sync if it has room for this many bytes of frames. Until then, {@link #canTake}
+     * returns false, although the disk may not be full. Appender only.
+     */
+    default boolean isBusy(final int bytes) {
+        return false;
+    }
+
     /** Returns why {@link #canTake} last reported no room. Appender only. */
     default String whyNoRoom() {
         return "";
-    }
-
-    /**
-     * Limits the length of each new log file, so that other files still fit on the disk. {@code mostBytes} returns the limit in bytes.
-     * The limit does not apply while the log has only one file, because compaction needs a second file. {@code mostBytes} must be
-     * thread-safe.
-     */
-    default void limitNewFiles(final LongSupplier mostBytes) {}
-
-    /**
-     * Sets whether the log reuses the files of deleted entries. Reuse is on by default. If reuse is off, the log soon deletes these files.
-     * Any thread may call this method.
-     */
-    default void reuseFiles(final boolean reuse) {}
-
-    /** Returns whether there is room for {@link #reset}. Appender only; may create a file. */
-    default boolean canReset() {
-        return true;
     }
 
     /** Returns the largest payload that {@link #append} accepts, in bytes. */

@@ -41,8 +41,8 @@ public final class LogSyncAgent implements Agent {
      */
     private static final long SHORT_WRITE_NS = 1_000_000L;
 
-    private final LogStore log;
-    private final HardStateFile hardState;
+    private final DurableLog log;
+    private final ReplicaState hardState;
     private final SyncPolicy policy;
     private final NanoClock clock;
     private final Runnable wakeup;
@@ -51,6 +51,9 @@ public final class LogSyncAgent implements Agent {
     private final TimeHistogram syncTimes = new TimeHistogram();
 
     private volatile long requestedSequence;
+
+    /** See {@link #submit}. The sync thread clears this field at the end of the sync. */
+    private volatile @Nullable Runnable step;
     /** The last request covered by a sync that has started. Like the fields below, written by the thread that runs the sync. */
     private volatile long begunSequence;
 
@@ -69,8 +72,8 @@ public final class LogSyncAgent implements Agent {
      * @param wakeup runs on the agent's thread after each sync and after a failure
      */
     public LogSyncAgent(
-            final LogStore log,
-            final HardStateFile hardState,
+            final DurableLog log,
+            final ReplicaState hardState,
             final SyncPolicy policy,
             final NanoClock clock,
             final Runnable wakeup) {
@@ -90,6 +93,16 @@ public final class LogSyncAgent implements Agent {
         requestedSequence = sequence;
     }
 
+    /** Starts a sync that first runs a step of other disk work. Consensus thread, and only if {@link #hasStep} is false. */
+    void submit(final Runnable next) {
+        step = next;
+        wake();
+    }
+
+    boolean hasStep() {
+        return step != null;
+    }
+
     /** Wakes the sync thread if it sleeps and a request is not covered by any sync yet. Consensus thread. */
     public void wake() {
         if (isDue()) {
@@ -99,12 +112,12 @@ public final class LogSyncAgent implements Agent {
 
     /** Returns whether a request is not complete yet. Any thread. */
     public boolean isRequested() {
-        return requestedSequence != completedSequence;
+        return requestedSequence != completedSequence || hasStep();
     }
 
     /** Returns whether {@link #doWork} has work to do: a request that is not covered by any sync yet. Any thread. */
     public boolean isDue() {
-        return requestedSequence != begunSequence && failure == null;
+        return (requestedSequence != begunSequence || hasStep()) && failure == null;
     }
 
     /**
@@ -116,6 +129,7 @@ public final class LogSyncAgent implements Agent {
         return policy == SyncPolicy.NEVER
                 && isDue()
                 && syncStartNs == 0
+                && !hasStep()
                 && lastSyncNs <= SHORT_WRITE_NS
                 && hardState.isForced()
                 && log.isFlushShort();
@@ -174,9 +188,16 @@ public final class LogSyncAgent implements Agent {
             return 0;
         }
         try {
+            final Runnable taken = step;
+            if (taken != null) {
+                taken.run();
+            }
             sync();
             count(clock.nanoTime() - startNs);
             completedSequence = begunSequence;
+            if (taken != null) {
+                step = null;
+            }
             return 1;
         } catch (final Throwable e) {
             failure = e;

@@ -25,9 +25,14 @@ import java.nio.file.Path;
  * @param origin the origin, or {@link Origin#NONE}
  * @param isAwaited whether the origin was stored at the start of a snapshot transfer; that snapshot may never have arrived
  */
-record OriginMark(Origin origin, boolean isAwaited) {
+public record OriginMark(Origin origin, boolean isAwaited) {
     private static final String FILE = "origin";
     private static final OriginMark NONE = new OriginMark(Origin.NONE, false);
+
+    /** Returns the mark of a log that was restored from a backup and starts after {@code index}. The earlier origin is no longer valid. */
+    public static OriginMark restoredAt(final long index) {
+        return new OriginMark(new Origin(Origin.NONE.number(), index, 0), false);
+    }
 
     /** Returns the path of the file in a data directory. */
     static Path pathIn(final Path directory) {

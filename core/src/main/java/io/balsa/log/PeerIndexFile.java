@@ -12,7 +12,10 @@ import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread at a time. Errors: {@link StorageException}, and {@link IOException} for a failed write.
  */
-public final class PeerIndexFile implements AutoCloseable {
+final class PeerIndexFile implements AutoCloseable {
     private static final int UNKNOWN = -1;
-    private static final int ANY_PEER = 0;
     private static final int PAGE_SLOTS = SegmentLayout.PAGE_LENGTH / StoredRecord.LENGTH;
 
     private final Disk disk;
@@ -47,7 +49,6 @@ public final class PeerIndexFile implements AutoCloseable {
     /** The first slot after all records. Earlier slots may be empty, because a power cut can lose a record but keep a later one. */
     private int freeSlot;
 
-    private boolean isDamaged;
     /** Null until the file exists. */
     private @Nullable DiskFile file;
 
@@ -57,6 +58,10 @@ public final class PeerIndexFile implements AutoCloseable {
         this.path = path;
         this.identity = identity;
         this.file = file;
+    }
+
+    static Path pathIn(final Path directory) {
+        return directory.resolve("peers");
     }
 
     /** Opens the file if it exists. */
@@ -70,28 +75,19 @@ public final class PeerIndexFile implements AutoCloseable {
             return 0;
         }
         try (PeerIndexFile opened = new PeerIndexFile(disk, path, identity, disk.openToRead(path))) {
-            return opened.highestIndex(ANY_PEER);
+            return opened.read(damaged -> {}).values().stream().reduce(0L, Math::max);
         }
     }
 
-    /** Returns the highest stored index of a member, 0 for none. Reads the file. */
-    public long indexOf(final int peerId) {
-        return highestIndex(peerId);
-    }
-
-    /** Returns the ids of all members with a stored index. Reads the file. */
-    public int[] peerIds() {
-        highestIndex(ANY_PEER);
-        return slots.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
-    }
-
-    private long highestIndex(final int peerId) {
+    /** See {@link ReplicaState#readPeers}. */
+    Map<Integer, Long> read(final Consumer<Path> onDamage) {
+        final Map<Integer, Long> indexes = new TreeMap<>();
         final DiskFile existing = file;
         if (existing == null) {
-            return 0;
+            return indexes;
         }
         try {
-            long highest = 0;
+            boolean isDamaged = false;
             final long end = existing.size() - StoredRecord.LENGTH;
             for (long offset = 0; offset <= end; offset += StoredRecord.LENGTH) {
                 final int slot = (int) (offset / StoredRecord.LENGTH);
@@ -103,15 +99,16 @@ public final class PeerIndexFile implements AutoCloseable {
                     final PeerIndexDecoder found = decode();
                     slots.put(found.peerId(), slot);
                     freeSlot = Math.max(freeSlot, slot + 1);
-                    if (peerId == ANY_PEER || found.peerId() == peerId) {
-                        highest = Math.max(highest, found.heldIndex());
-                    }
+                    indexes.merge(found.peerId(), found.heldIndex(), Math::max);
                 } else if (!record.isZero()) {
                     isDamaged = true;
                     freeSlot = Math.max(freeSlot, slot + 1);
                 }
             }
-            return highest;
+            if (isDamaged) {
+                onDamage.accept(path);
+            }
+            return indexes;
         } catch (final IOException e) {
             throw StorageException.of("the file with the log indexes of the other members cannot be read", path, e);
         }
@@ -134,15 +131,8 @@ public final class PeerIndexFile implements AutoCloseable {
         return found;
     }
 
-    /** Returns the path of the file if {@link #indexOf} found a damaged record, otherwise null. */
-    public @Nullable Path damagedPath() {
-        return isDamaged ? path : null;
-    }
-
-    /**
-     * Stores the log index of a member. Call {@link #indexOf} or {@link #peerIds} first, so that the record is written to the correct slot.
-     */
-    public void write(final int peerId, final long heldIndex) throws IOException {
+    /** Stores the log index of a member. Call {@link #read} first, so that the record is written to the correct slot. */
+    void write(final int peerId, final long heldIndex) throws IOException {
         if (file == null) {
             file = disk.create(path);
         }
@@ -165,7 +155,7 @@ public final class PeerIndexFile implements AutoCloseable {
     }
 
     /** Makes all records and the name of the file durable. */
-    public void sync() throws IOException {
+    void sync() throws IOException {
         if (file != null) {
             file.force();
             disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
@@ -174,13 +164,9 @@ public final class PeerIndexFile implements AutoCloseable {
 
     /** Closes the file without a sync. */
     @Override
-    public void close() {
-        try {
-            if (file != null) {
-                file.close();
-            }
-        } catch (final IOException e) {
-            throw StorageException.of("the file with the log indexes of the other members cannot be closed", path, e);
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
         }
     }
 }

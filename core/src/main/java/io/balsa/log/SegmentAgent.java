@@ -16,13 +16,13 @@ import org.agrona.concurrent.NanoClock;
 public final class SegmentAgent implements Agent {
     private static final long CHECKPOINT_NS = 1_000_000_000L;
 
-    private final LogStore log;
+    private final SegmentedLog log;
     private final NanoClock clock;
     private final ParkUntil idleStrategy;
     private long checkpointNs;
 
     /** Creates an agent. */
-    public SegmentAgent(final LogStore log, final NanoClock clock) {
+    public SegmentAgent(final SegmentedLog log, final NanoClock clock) {
         this.log = log;
         this.clock = clock;
         idleStrategy = new ParkUntil(log::isStepDue);

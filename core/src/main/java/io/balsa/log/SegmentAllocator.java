@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * first checks that there is room for the group. If the group is longer than a segment, the next segment and all later ones become longer.
  * If the spare is too short, a longer file replaces it in one rename. So the spare file that the log's manifest lists never disappears.
  *
- * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
+ * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender or the sync thread
+ * calls the other methods.
  */
 final class SegmentAllocator {
     /** Minimum bytes to prepare per step: about 1 ms of work. With this size, {@link StaleSectors} writes whole pages of checksums. */
@@ -55,6 +56,9 @@ final class SegmentAllocator {
     private final StaleSectors stale = new StaleSectors();
     /** Length of a new file in bytes. */
     private volatile int segmentBytes;
+
+    /** Length in bytes of the longest group of frames that has asked for room. */
+    private volatile int wantedBytes;
 
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
@@ -121,6 +125,7 @@ final class SegmentAllocator {
         if (!(roomToOverwrite.isEnough() && retired.isReused()) && retired.deleteOne()) {
             return true;
         }
+        lengthenFor(wantedBytes);
         if (isSpareReady() || !isNextAllowed() || (refusal != null && --stepsUntilRetry > 0)) {
             return false;
         }
@@ -177,6 +182,16 @@ final class SegmentAllocator {
             laySpare();
         }
         return isSpareMade(frameBytes);
+    }
+
+    /** Notes that the spare must have room for this many bytes of frames. Appender only; does not wait. */
+    void want(final int frameBytes) {
+        final int before = wantedBytes;
+        wantedBytes = Math.max(before, frameBytes);
+    }
+
+    int wantedBytes() {
+        return wantedBytes;
     }
 
     private void lengthenFor(final int frameBytes) {

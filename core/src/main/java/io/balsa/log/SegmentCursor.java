@@ -92,8 +92,9 @@ final class SegmentCursor implements LogCursor {
         // length of this entry.
         final long index = nextIndex;
         final int offset = nextOffset;
-        final UnsafeBuffer memory = memoryOf(offset);
-        final int at = placeOf(offset);
+        final AppendBuffer holder = tailWith(offset);
+        final UnsafeBuffer memory = memoryOf(holder);
+        final int at = placeOf(holder, offset);
         final int length = EntryFrame.length(memory, at);
         if (EntryFrame.index(memory, at) != index) {
             throw damaged(offset);
@@ -113,15 +114,13 @@ final class SegmentCursor implements LogCursor {
         return tail != null && tail.segment() == segment && offset >= tail.base() ? tail : null;
     }
 
-    /** Returns the memory that holds the frame at an offset of the segment. */
-    private UnsafeBuffer memoryOf(final int offset) {
-        final AppendBuffer holder = tailWith(offset);
+    /** Returns the memory that holds a frame, for a result of {@link #tailWith}. */
+    private UnsafeBuffer memoryOf(final @Nullable AppendBuffer holder) {
         return holder == null ? buffer : holder.memory();
     }
 
     /** Converts a frame's offset in the segment to its offset in the buffer that {@link #memoryOf} returns. */
-    private int placeOf(final int offset) {
-        final AppendBuffer holder = tailWith(offset);
+    private static int placeOf(final @Nullable AppendBuffer holder, final int offset) {
         return holder == null ? offset : offset - holder.base();
     }
 
@@ -171,7 +170,9 @@ final class SegmentCursor implements LogCursor {
      * sync has made its header durable. The caller tries again later.
      */
     @Override
-    public boolean tryNext(final long lastIndex) {
+    public boolean tryNext(final long commitIndex) {
+        // A leader can commit entries that still wait in its QueuedLog.
+        final long lastIndex = tail == null ? commitIndex : Math.min(commitIndex, log.lastIndex());
         if (nextIndex > knownIndex
                 && nextIndex <= lastIndex
                 && !log.segments().holding(nextIndex).hasHeader()) {
@@ -230,22 +231,24 @@ final class SegmentCursor implements LogCursor {
 
     @Override
     public long term() {
-        return EntryFrame.term(buffer(), placeOf(frameOffset));
+        final AppendBuffer holder = tailWith(frameOffset);
+        return EntryFrame.term(memoryOf(holder), placeOf(holder, frameOffset));
     }
 
     @Override
     public int type() {
-        return EntryFrame.type(buffer(), placeOf(frameOffset));
+        final AppendBuffer holder = tailWith(frameOffset);
+        return EntryFrame.type(memoryOf(holder), placeOf(holder, frameOffset));
     }
 
     @Override
     public DirectBuffer buffer() {
-        return memoryOf(frameOffset);
+        return memoryOf(tailWith(frameOffset));
     }
 
     @Override
     public int payloadOffset() {
-        return placeOf(frameOffset) + EntryFrame.HEADER_LENGTH;
+        return placeOf(tailWith(frameOffset), frameOffset) + EntryFrame.HEADER_LENGTH;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Allocation: none per operation. Each new segment needs a few small objects, on the thread that prepares it.
  */
-public final class SegmentedLog implements LogStore {
+public final class SegmentedLog implements DurableLog {
+    private static final Runnable NO_STEP = () -> {};
     private static final VarHandle LAST_INDEX;
 
     static {
@@ -51,8 +53,11 @@ public final class SegmentedLog implements LogStore {
 
     private final LogCondition condition;
 
-    /** Created once, so that a truncation allocates nothing: a follower may have to remove entries often. */
-    private final Change truncation = this::truncate;
+    /** Held while another thread works on the next file. The appender only tries this lock, so it never waits for that work. */
+    private final ReentrantLock spareLock = new ReentrantLock();
+
+    /** Whether a cut or reset has changed this object, but not yet the files. */
+    private volatile boolean isChanging;
 
     /** Index of the last entry. It is set with release semantics after the entry is stored, so a sync that reads it sees the entry. */
     private long lastIndex;
@@ -94,12 +99,17 @@ public final class SegmentedLog implements LogStore {
         return segments.first().firstIndex();
     }
 
-    @Override
+    /**
+     * Returns the first index of the longest range of entries that ends at {@code untilIndex} and fits into {@code bytes}. Each file in the
+     * range counts with its full size. The file with {@code untilIndex} is always included.
+     *
+     * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
+     */
     public long firstIndexWithin(final long bytes, final long untilIndex) {
         return segments.firstIndexWithin(bytes, untilIndex);
     }
 
-    @Override
+    /** Returns the term of the entry at {@link #baseIndex()}, 0 if there was none. */
     public long baseTerm() {
         return segments.first().previousTerm();
     }
@@ -134,7 +144,11 @@ public final class SegmentedLog implements LogStore {
         return room.refusal();
     }
 
-    @Override
+    /**
+     * Limits the length of each new log file, so that other files still fit on the disk. {@code mostBytes} returns the limit in bytes.
+     * The limit does not apply while the log has only one file, because compaction needs a second file. {@code mostBytes} must be
+     * thread-safe.
+     */
     public void limitNewFiles(final LongSupplier mostBytes) {
         // Ignore the limit while the log has only one segment: compaction needs a second segment.
         allocator
@@ -142,7 +156,10 @@ public final class SegmentedLog implements LogStore {
                 .limitNewFiles(() -> segments.all().length > 1 ? mostBytes.getAsLong() : Long.MAX_VALUE);
     }
 
-    @Override
+    /**
+     * Sets whether the log reuses the files of deleted entries. Reuse is on by default. If reuse is off, the log soon deletes these files.
+     * Any thread may call this method.
+     */
     public void reuseFiles(final boolean reuse) {
         retired.reuse(reuse);
     }
@@ -152,7 +169,7 @@ public final class SegmentedLog implements LogStore {
         return segments.bytesUntil(index);
     }
 
-    @Override
+    /** Returns whether there is room for {@link #reset}. Appender only; may create a file. */
     public boolean canReset() {
         return room.isForNewLog();
     }
@@ -214,6 +231,74 @@ public final class SegmentedLog implements LogStore {
         }
     }
 
+    /** Returns whether frames of this total length fit into the active segment, and can be appended without waiting for a sync. */
+    boolean isReadyFor(final int length) {
+        return tail.room() >= length && (tail.fits(length) || tail.segment().hasHeader());
+    }
+
+    /** Like {@link #isReadyFor} for one frame, but first moves to the next segment if that is necessary and needs no sync. */
+    boolean tryGetReadyFor(final int alignedLength) {
+        if (tail.room() < alignedLength && tryLockSpare(alignedLength)) {
+            try {
+                condition.requireUsable();
+                roll(lastIndex + 1, alignedLength);
+            } catch (final IOException e) {
+                throw condition.fail("append", e);
+            } finally {
+                spareLock.unlock();
+            }
+        }
+        return isReadyFor(alignedLength);
+    }
+
+    private boolean tryLockSpare(final int frameBytes) {
+        if (!tail.segment().hasHeader() || spareLock.isLocked() || !spareLock.tryLock()) {
+            return false;
+        }
+        if (allocator.isSpareMade(frameBytes)) {
+            return true;
+        }
+        spareLock.unlock();
+        return false;
+    }
+
+    /** Returns whether a frame does not fit into the active segment. If so, notes its length for {@link #makeSpare}. */
+    boolean wantSpareFor(final int alignedLength) {
+        final boolean isNeeded = tail.room() < alignedLength;
+        if (isNeeded) {
+            allocator.want(alignedLength);
+        }
+        return isNeeded;
+    }
+
+    /**
+     * Creates the next file now, on the thread that syncs.
+     *
+     * @param neededBytes length of an accepted frame that needs the file, so that a full disk is an error; 0 for none
+     */
+    void makeSpare(final int neededBytes) {
+        spareLock.lock();
+        try {
+            flush();
+            if (!allocator.hasSpare(allocator.wantedBytes())
+                    && neededBytes > 0
+                    && !allocator.isSpareMade(neededBytes)) {
+                allocator.makeSpare();
+            }
+        } finally {
+            spareLock.unlock();
+        }
+    }
+
+    /** Returns whether the next file is missing because it could not be created. */
+    boolean isSpareRefused() {
+        return !allocator.isSpareMade(0) && !allocator.refusal().isEmpty();
+    }
+
+    LogRoom room() {
+        return room;
+    }
+
     private int claim(final long index, final int alignedLength) {
         try {
             if (tail.room() < alignedLength) {
@@ -244,64 +329,91 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public void truncateSuffix(final long fromIndex) {
+        synchronized (forceLock) {
+            synchronized (tail) {
+                beginTruncate(fromIndex).run();
+            }
+        }
+    }
+
+    /**
+     * Removes entries from this object, and returns the step that removes them from the files. From this call until the end of that step,
+     * the log may only be read and compacted.
+     */
+    Runnable beginTruncate(final long fromIndex) {
         condition.requireUsable();
         if (fromIndex < firstIndex() || fromIndex > lastIndex) {
             throw new IllegalArgumentException(
                     "index out of range: fromIndex=" + fromIndex + ", least=" + firstIndex() + ", most=" + lastIndex);
         }
-        alone("truncate", fromIndex, truncation);
+        try {
+            final Runnable step = cut(fromIndex);
+            lastIndex = fromIndex - 1;
+            lastTerm = lastIndex < firstIndex() ? baseTerm() : ranges.termOf(segments.holding(lastIndex), lastIndex);
+            ranges.forget();
+            return step;
+        } catch (final IOException e) {
+            throw condition.fail("truncate", e);
+        }
     }
 
-    private void truncate(final long fromIndex) throws IOException {
-        cut(fromIndex);
-        lastIndex = fromIndex - 1;
-        lastTerm = lastIndex < firstIndex() ? baseTerm() : ranges.termOf(segments.holding(lastIndex), lastIndex);
-        ranges.forget();
-    }
-
-    /** A change that other threads must see completely or not at all. */
+    /** A change of the files. */
     @FunctionalInterface
     private interface Change {
-        void make(long index) throws IOException;
+        void make() throws IOException;
     }
 
     /** Runs a change under the force lock and the monitor of the append buffer, so no other thread syncs or writes a file meanwhile. */
-    private void alone(final String action, final long index, final Change change) {
+    private void alone(final String action, final Change change) {
         synchronized (forceLock) {
             synchronized (tail) {
-                try {
-                    change.make(index);
-                } catch (final IOException e) {
-                    throw condition.fail(action, e);
-                }
+                make(action, change);
             }
         }
     }
 
-    private void cut(final long fromIndex) throws IOException {
+    private void make(final String action, final Change change) {
+        try {
+            change.make();
+        } catch (final IOException e) {
+            throw condition.fail(action, e);
+        }
+    }
+
+    private Runnable later(final String action, final Change change) {
+        isChanging = true;
+        return () -> {
+            synchronized (forceLock) {
+                condition.requireUsable();
+                make(action, change);
+                isChanging = false;
+            }
+        };
+    }
+
+    private Runnable cut(final long fromIndex) throws IOException {
         ranges.forget();
         final LogSegment segment = segments.holding(fromIndex);
         if (segment == tail.segment() && tail.truncate(tail.offsetOf(fromIndex))) {
-            return;
+            return NO_STEP;
         }
-        // The entry at fromIndex starts in the part that is already written to the file, not in the append buffer.
+        // The entry at fromIndex is already in the file. The append buffer takes over this pin.
         segment.pin();
         final int offset = segment.offsetOf(fromIndex, segment.buffer(), segment.capacity());
-        cutWritten(segment, new SuffixCut(fromIndex, offset));
-    }
-
-    /** Removes entries from the end of a pinned segment. The append buffer takes over the caller's pin. */
-    private void cutWritten(final LogSegment segment, final SuffixCut cut) throws IOException {
+        final SuffixCut cut = new SuffixCut(fromIndex, offset);
         final int until = segment.written();
-        cut.begin(segment);
         final LogSegment[] dropped = segments.dropAfter(segment);
-        if (dropped.length == 0) {
-            manifest.cut(cut.fromIndex() - 1);
-        } else {
-            allocator.cut(segment.sequence(), cut.fromIndex() - 1, dropped);
-        }
-        cut.finish(segment, until);
+        segment.endAt(offset);
         tail.restart(segment);
+        return later("truncate", () -> {
+            cut.begin(segment);
+            if (dropped.length == 0) {
+                manifest.cut(cut.fromIndex() - 1);
+            } else {
+                allocator.cut(segment.sequence(), cut.fromIndex() - 1, dropped);
+            }
+            cut.finish(segment, until);
+        });
     }
 
     @Override
@@ -319,8 +431,36 @@ public final class SegmentedLog implements LogStore {
         return firstIndex();
     }
 
-    @Override
+    /**
+     * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable. Before
+     * the call, the log must either end before that entry, or have a different term at that index.
+     *
+     * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
+     * disk has written the change. No cursor may be used meanwhile. Afterwards, call {@link LogCursor#seek} on each cursor before it reads
+     * again.
+     *
+     * @param index index of the last entry in the snapshot, at least 1. It must not be below {@link #baseIndex()}, because the entries up
+     *     to there are committed
+     * @param term term of that entry, at least 1
+     */
     public void reset(final long index, final long term) {
+        alone("reset", () -> beginReset(index, term).run());
+    }
+
+    /** Like {@link #beginTruncate}, for a reset. Returns null, and changes nothing, if {@link #makeSpare} must run first. */
+    @Nullable
+    Runnable tryBeginReset(final long index, final long term) {
+        if (!tryLockSpare(0)) {
+            return null;
+        }
+        try {
+            return beginReset(index, term);
+        } finally {
+            spareLock.unlock();
+        }
+    }
+
+    private Runnable beginReset(final long index, final long term) {
         condition.requireUsable();
         if (index < Math.max(1, baseIndex()) || term < 1) {
             throw new IllegalArgumentException("snapshot index or term is too low: index=" + index + ", term=" + term
@@ -331,12 +471,13 @@ public final class SegmentedLog implements LogStore {
         final LogSegment next = allocator.take(0);
         next.begin(index + 1, term);
         ranges.forget();
-        alone("reset", index, baseIndex -> {
-            manifest.reset(next.sequence(), baseIndex, term);
-            tail.restart(next);
-            retired.add(segments.replaceAll(next), next);
-            lastIndex = baseIndex;
-            lastTerm = term;
+        tail.restart(next);
+        final LogSegment[] replaced = segments.replaceAll(next);
+        lastIndex = index;
+        lastTerm = term;
+        return later("reset", () -> {
+            manifest.reset(next.sequence(), index, term);
+            retired.add(replaced, next);
         });
     }
 
@@ -344,10 +485,10 @@ public final class SegmentedLog implements LogStore {
      * Like {@link #reset}, but needs no disk space: it reuses the only file of an empty log. A crash may leave the first index unchanged.
      */
     void restart(final long index, final long term) {
-        alone("restart", index, baseIndex -> {
-            allocator.restart(segments.last(), baseIndex, term);
+        alone("restart", () -> {
+            allocator.restart(segments.last(), index, term);
             ranges.forget();
-            lastIndex = baseIndex;
+            lastIndex = index;
             lastTerm = term;
         });
     }
@@ -366,7 +507,7 @@ public final class SegmentedLog implements LogStore {
         }
     }
 
-    @Override
+    /** Creates a cursor with its own position; it is closed together with the store. */
     public LogCursor newCursor() {
         return new SegmentCursor(this, null);
     }
@@ -411,17 +552,33 @@ public final class SegmentedLog implements LogStore {
         manifest.synced(covered);
     }
 
-    @Override
+    /**
+     * Does one small step of background work, if any is due: prepares the next log file, or cleans up after a compaction.
+     *
+     * @return whether a step was done
+     */
     public boolean prepare() {
         condition.requireUsable();
         try {
-            return allocator.step(segments.last().usedBytes()) || retired.step();
+            return prepareSpare() || retired.step();
         } catch (final IOException e) {
             throw condition.fail("prepare", e);
         }
     }
 
-    @Override
+    private boolean prepareSpare() throws IOException {
+        spareLock.lock();
+        try {
+            return allocator.step(segments.last().usedBytes());
+        } finally {
+            spareLock.unlock();
+        }
+    }
+
+    /**
+     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that all entries up to the recorded
+     * entry were written completely. This method is called periodically, on the same thread as {@link #prepare}.
+     */
     public void checkpoint() {
         condition.requireUsable();
         try {
@@ -431,7 +588,7 @@ public final class SegmentedLog implements LogStore {
         }
     }
 
-    @Override
+    /** Returns whether {@link #prepare} has work to do. Any thread. */
     public boolean isStepDue() {
         return allocator.isStepDue(segments.last().usedBytes()) || retired.isStepDue();
     }
@@ -439,7 +596,7 @@ public final class SegmentedLog implements LogStore {
     /** Syncs the appended entries, unless the log has failed, and releases files and memory. */
     @Override
     public void close() {
-        alone("close", lastIndex, index -> closeOnce());
+        alone("close", this::closeOnce);
     }
 
     private void closeOnce() throws IOException {
@@ -447,7 +604,7 @@ public final class SegmentedLog implements LogStore {
             return;
         }
         try {
-            if (!condition.hasFailed()) {
+            if (!condition.hasFailed() && !isChanging) {
                 forceAll();
                 retired.close();
             }

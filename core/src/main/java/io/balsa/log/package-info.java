@@ -13,6 +13,8 @@
  *   <li>The <em>manifest</em> is the small file named {@code marker}. It records which segments belong to the log and how many entries are
  *       durable.
  *   <li>To <em>cut</em> the log is to remove its last entries.
+ *   <li>A <em>mark</em> is a fact about the log in a small file of its own: lost entries, the last membership, or the origin; see
+ *       {@link io.balsa.log.ReplicaState}.
  *   <li>A <em>torn</em> write is one that a power cut interrupted.
  * </ul>
  *
@@ -37,13 +39,14 @@
  *
  * <h2>Threads that sync</h2>
  *
- * <p>The thread of the {@link io.balsa.log.LogSyncAgent} syncs the hard state and the entries, one sync at a time. A cut waits until the
- * running sync has ended. Other threads sync files, too, so two syncs of one file can overlap:
+ * <p>The thread of the {@link io.balsa.log.LogSyncAgent} syncs the hard state and the entries, one sync at a time. The duty cycle of a
+ * node never syncs: its {@link io.balsa.log.QueuedLog} passes cuts, resets, marks and overdue segments to that thread, in their order.
+ * Other threads sync files, too, so two syncs of one file can overlap:
  *
  * <ul>
- *   <li>The header of a segment is written after the previous segment is durable. The appender or a reader may write the header while the
- *       sync thread is still syncing the previous segment.
- *   <li>The segment agent syncs the manifest each second. The appender may change and sync the manifest at the same time.
+ *   <li>The header of a segment is written after the previous segment is durable. A reader, or an appender without that queue, may write
+ *       the header while the sync thread is still syncing the previous segment.
+ *   <li>The segment agent syncs the manifest each second. A cut or a reset may change and sync the manifest at the same time.
  * </ul>
  *
  * <p>Linux reports a write error only once to each file descriptor. With a shared descriptor, only the sync that ends first would get the

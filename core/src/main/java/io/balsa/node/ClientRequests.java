@@ -175,6 +175,9 @@ final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
         if (isRefused(length + clock.entryBytes())
                 || !apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()))) {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
@@ -208,6 +211,9 @@ final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
         if (isRefused(length + clock.entryBytes())) {
             return refuse(connectionId, correlationId);
         }
@@ -230,6 +236,9 @@ final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
         if (isRefused(length + clock.entryBytes())) {
             return refuse(connectionId, correlationId);
         }
@@ -368,6 +377,11 @@ final class ClientRequests implements IngressHandler {
     /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */
     boolean isDiskFull() {
         return diskFull && !log.canTake(missedBytes);
+    }
+
+    /** Returns whether a request stays in the ring, because the log knows only after a sync whether it has room. */
+    private boolean mustWait(final int payloadLength) {
+        return !closing && raft.isLeader() && log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes()));
     }
 
     private boolean isRefused(final int payloadLength) {

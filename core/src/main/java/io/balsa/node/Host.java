@@ -7,6 +7,7 @@ import io.balsa.client.StatusSource;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogSyncAgent;
+import io.balsa.log.QueuedLog;
 import io.balsa.log.SegmentAgent;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.Feature;
@@ -80,17 +81,17 @@ final class Host implements AutoCloseable {
             final AddressFile addressFile = new AddressFile(config, environment.disk(), clock, recovery.identity());
             addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
             segmentAgent = new SegmentAgent(recovery.log(), clock);
-            syncAgent =
-                    new LogSyncAgent(recovery.log(), recovery.hardState(), config.syncPolicy(), clock, this::onSynced);
+            syncAgent = new LogSyncAgent(recovery.log(), recovery.state(), config.syncPolicy(), clock, this::onSynced);
             final long spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
             syncIdleStrategy = new SpinningIdle(clock, spinNs, syncAgent.idleStrategy());
 
             final RaftConfig raftConfig = PartSettings.raftConfig(config, environment);
             final LogOrigin origin = recovery.openOrigin(
                     PartSettings.uses(config, Feature.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
+            final QueuedLog log = closing(new QueuedLog(recovery.log(), syncAgent));
             final HostServices services = newServices();
             final ReplicaParts parts =
-                    new ReplicaParts(config, raftConfig, recovery, origin, service, published, services);
+                    new ReplicaParts(config, raftConfig, recovery, log, origin, service, published, services);
             opened.push(parts.apply()::closeTimers);
             archive = closing(new NodeArchive(environment, config, recovery, origin, published, parts.stateMachine()));
             diskAgent = newDiskAgent(parts, addressFile);
@@ -99,7 +100,7 @@ final class Host implements AutoCloseable {
             final IngressRing ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
             clientPort = openClientPort(parts, services, ingress);
             addresses.connect(transport, clientPort, parts.raft().status());
-            replica = new Replica(parts, services, transport, syncAgent);
+            replica = new Replica(parts, services, transport);
             clientPort.guardSessions(replica.sessionOwners());
             parts.apply().users().useConnections(clientPort::userOf);
 

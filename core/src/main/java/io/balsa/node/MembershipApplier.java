@@ -19,21 +19,15 @@ import org.agrona.DirectBuffer;
 final class MembershipApplier implements MembershipHandler {
     private final int nodeId;
     private final Raft raft;
-    private final NodeRecovery recovery;
     private final AdminRequests adminRequests;
     private final Runnable onMembership;
     private final MembershipCodec codec = new MembershipCodec();
 
     /** @param onMembership called after the core has received the membership that results from an entry */
     MembershipApplier(
-            final int nodeId,
-            final Raft raft,
-            final NodeRecovery recovery,
-            final AdminRequests adminRequests,
-            final Runnable onMembership) {
+            final int nodeId, final Raft raft, final AdminRequests adminRequests, final Runnable onMembership) {
         this.nodeId = nodeId;
         this.raft = raft;
-        this.recovery = recovery;
         this.adminRequests = adminRequests;
         this.onMembership = onMembership;
     }
@@ -44,7 +38,6 @@ final class MembershipApplier implements MembershipHandler {
                 length == 0 ? MembershipChange.leaveJoint() : codec.decode(buffer, offset, length);
         final Membership before = raft.membership();
         final Membership next = MembershipChanger.applyIfAllowed(before, change);
-        recovery.noteMembership(index, raft.status().termAt(index));
         raft.applyMembership(index, next);
         onMembership.run();
         adminRequests.onMembership(index, before, next);

@@ -10,12 +10,11 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.CutTail;
 import io.balsa.log.DataDirectory;
-import io.balsa.log.HardStateFile;
 import io.balsa.log.LogConfig;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.NewestSnapshot;
 import io.balsa.log.Origin;
-import io.balsa.log.PeerIndexFile;
+import io.balsa.log.ReplicaState;
 import io.balsa.log.SegmentedLog;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.snapshot.SnapshotConfig;
@@ -36,30 +35,20 @@ import org.jspecify.annotations.Nullable;
 final class NodeRecovery implements AutoCloseable {
     private final NodeConfig config;
     private final DataDirectory directory;
-    private final HardStateFile hardState;
     private final SnapshotStore snapshots;
     private final @Nullable SnapshotFile snapshot;
     private final SegmentedLog log;
-    private final PeerIndexFile peerIndexes;
-    private long mustCatchUpTo;
-    private long membershipIndex;
 
     private NodeRecovery(
             final NodeConfig config,
             final DataDirectory directory,
-            final HardStateFile hardState,
             final SnapshotStore snapshots,
-            final SegmentedLog log,
-            final PeerIndexFile peerIndexes) {
+            final SegmentedLog log) {
         this.config = config;
         this.directory = directory;
-        this.hardState = hardState;
         this.snapshots = snapshots;
         this.log = log;
-        this.peerIndexes = peerIndexes;
         snapshot = snapshots.latest();
-        mustCatchUpTo = directory.mustCatchUpTo();
-        membershipIndex = directory.membershipIndex();
     }
 
     /** Locks and reads the data directory. Creates it if it does not exist. */
@@ -76,12 +65,10 @@ final class NodeRecovery implements AutoCloseable {
                         config.getInt(NodeSetting.APPEND_BUFFER_BYTES),
                         config.getInt(NodeSetting.MAPPED_SEGMENTS)),
                 config.firstMembers());
-        HardStateFile hardState = null;
         SegmentedLog log = null;
-        PeerIndexFile peerIndexes = null;
         try {
             directory.useAsWitness(config.isOn(NodeSetting.WITNESS));
-            hardState = directory.openHardState();
+            final ReplicaState state = directory.state();
             if (directory.isShared()) {
                 NodeEvents.directoryShared(config.nodeId(), directory.path());
             }
@@ -102,13 +89,12 @@ final class NodeRecovery implements AutoCloseable {
             snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
             // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
             discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
-            peerIndexes = directory.openPeerIndexes();
-            final NodeRecovery recovery = new NodeRecovery(config, directory, hardState, snapshots, log, peerIndexes);
+            final NodeRecovery recovery = new NodeRecovery(config, directory, snapshots, log);
             newestOf(snapshots).join(log, directory.path());
-            NodeEvents.recovered(config, hardState.term(), log.firstIndex(), log.lastIndex());
+            NodeEvents.recovered(config, state.term(), log.firstIndex(), log.lastIndex());
             return recovery;
         } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(peerIndexes, log, hardState, directory);
+            CloseHelper.quietCloseAll(log, directory);
             throw e;
         }
     }
@@ -121,8 +107,8 @@ final class NodeRecovery implements AutoCloseable {
         return directory.identity();
     }
 
-    HardStateFile hardState() {
-        return hardState;
+    ReplicaState state() {
+        return directory.state();
     }
 
     SegmentedLog log() {
@@ -136,11 +122,6 @@ final class NodeRecovery implements AutoCloseable {
      */
     LogOrigin openOrigin(final LongSupplier random) {
         return directory.openOrigin(log, random);
-    }
-
-    /** Returns the file that stores the highest committed index that each other member has reported. */
-    PeerIndexFile peerIndexes() {
-        return peerIndexes;
     }
 
     SnapshotStore snapshots() {
@@ -157,34 +138,15 @@ final class NodeRecovery implements AutoCloseable {
     /** Returns the initial state for the consensus core. */
     RecoveredState recoveredState() {
         final long appliedIndex = appliedIndex();
-        final TermTable terms = terms();
         return new RecoveredState(
-                membership(),
-                hardState.term(),
-                hardState.votedFor(),
-                terms,
-                Math.max(appliedIndex, committedIndex(terms)),
-                appliedIndex,
-                mustCatchUpTo);
-    }
-
-    /**
-     * Returns the highest index that this node knows to be committed, 0 for none. The result is the stored index of the last committed
-     * membership entry, unless that index cannot be trusted. It cannot be trusted if the log was damaged or replaced by an older copy. It
-     * also cannot be trusted if the log and the file that stores the index were copied at different times. The log may then have an
-     * uncommitted entry at this index.
-     */
-    private long committedIndex(final TermTable terms) {
-        if (mustCatchUpTo != 0) {
-            return 0;
-        }
-        final long term = directory.membershipTerm();
-        if (term == 0) {
-            // Balsa's first release stored the membership index without a term. That index can be ahead of the durable
-            // log, so limit it to the log's last index.
-            return Math.min(membershipIndex, log.lastIndex());
-        }
-        return terms.matches(membershipIndex, term) ? membershipIndex : 0;
+                        membership(),
+                        state().term(),
+                        state().votedFor(),
+                        terms(),
+                        appliedIndex,
+                        appliedIndex,
+                        state().mustCatchUpTo())
+                .withMembershipMark(state().membershipIndex(), state().membershipTerm());
     }
 
     /** Gives the consumer the indexes of the membership entries after the newest snapshot, in order. The node must apply these entries. */
@@ -214,46 +176,14 @@ final class NodeRecovery implements AutoCloseable {
                         () -> raft.mayVote() && raft.membership().contains(nodeId));
     }
 
-    /** Stores durably that the node has lost acknowledged entries up to an index. The node does not vote until it has them again. */
-    void noteLoss(final long index) {
-        final boolean isFirst = mustCatchUpTo == 0;
-        mustCatchUpTo = Math.max(mustCatchUpTo, index);
-        directory.mustCatchUp(mustCatchUpTo);
-        if (isFirst) {
-            NodeEvents.entriesLost(config.nodeId(), log.lastIndex(), mustCatchUpTo);
-        }
-    }
-
-    /**
-     * Removes the record of lost entries that {@code noteLoss} has stored. This happens as soon as the log again contains all committed
-     * entries that the node may have acknowledged. The node then votes again.
-     */
-    void noteVoting(final boolean mayVote) {
-        if (mustCatchUpTo > 0 && mayVote) {
-            directory.caughtUp();
-            NodeEvents.caughtUp(config.nodeId(), mustCatchUpTo);
-            mustCatchUpTo = 0;
-        }
-    }
-
-    /**
-     * Durably stores the index of a committed membership entry, before the change takes effect. Afterwards, the operator may stop the
-     * removed members. Without the stored index, this node could restart with the old membership and wait for their votes forever.
-     */
-    void noteMembership(final long index, final long term) {
-        if (index > membershipIndex) {
-            directory.membershipIndex(index, term);
-            membershipIndex = index;
-        }
-    }
-
     /** Discards a received snapshot that matches the log by index and term, but belongs to a log with another origin (random id). */
     private static void discardIfOfOtherLog(
             final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
         final NewestSnapshot newest = newestOf(snapshots);
         final OriginReport own = PeerOrigins.reportOf(origin);
         if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(log)) {
-            snapshots.discardAfter(origin.get().index() - 1);
+            snapshots.hideAfter(origin.get().index() - 1);
+            snapshots.deleteHidden();
         }
     }
 
@@ -288,7 +218,7 @@ final class NodeRecovery implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(peerIndexes, log, hardState, directory);
+        CloseHelper.closeAll(log, directory);
     }
 
     /** Fills a term table from runs (ranges of entries with the same term). Each run ends where the next one starts. */

@@ -5,8 +5,8 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.DataDirectory;
-import io.balsa.log.HardStateFile;
 import io.balsa.log.LogConfig;
+import io.balsa.log.OriginMark;
 import io.balsa.log.SegmentedLog;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -66,11 +66,9 @@ public final class NodeRestore {
         final SnapshotFile adopted = SnapshotCopy.adopt(disk, backup, dataDirectory, identity, membership, progress);
         try (DataDirectory directory = DataDirectory.open(
                 disk, dataDirectory, clusterId, nodeId, identity.incarnation(), LogConfig.defaults(), members)) {
-            try (HardStateFile hardState = directory.openHardState()) {
-                hardState.store(adopted.head().term(), 0);
-                hardState.force();
-            }
-            directory.beginAfter(adopted.head().index());
+            directory.state().store(adopted.head().term(), 0);
+            directory.state().force();
+            directory.state().writeOrigin(OriginMark.restoredAt(adopted.head().index()));
             try (SegmentedLog log = directory.openLog()) {
                 log.reset(adopted.head().index(), adopted.head().term());
             }

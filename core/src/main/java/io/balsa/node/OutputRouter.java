@@ -45,8 +45,14 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     }
 
     @Override
-    public void onEntriesLost(final long index) {
-        storage.noteLoss(index);
+    public boolean onLossMark(final long sequence, final long index) {
+        storage.markLoss(sequence, index);
+        return true;
+    }
+
+    @Override
+    public boolean onMembershipMark(final long sequence, final long index, final long term) {
+        return storage.markMembership(sequence, index, term);
     }
 
     @Override
@@ -76,8 +82,10 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
 
     @Override
     public long onCommit(final long commitIndex) {
+        if (!storage.noteCommit(commitIndex)) {
+            return committedIndex;
+        }
         committedIndex = commitIndex;
-        storage.noteCommit(commitIndex);
         apply.onCommit(commitIndex);
         stageTimes.reach(CommandStage.COMMITTED, commitIndex);
         return commitIndex;

@@ -1,8 +1,7 @@
 package io.balsa.node;
 
-import io.balsa.log.PeerIndexFile;
+import io.balsa.log.ReplicaState;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.Agent;
@@ -48,22 +47,18 @@ final class PeerIndexes implements Agent {
     }
 
     private final int nodeId;
-    private final PeerIndexFile file;
+    private final ReplicaState state;
     /** The nodes in the file, and those that were connected since the start. Adding a node replaces the array. */
     private volatile HeldIndex[] known;
 
     private boolean hasFailed;
 
-    PeerIndexes(final int nodeId, final PeerIndexFile file) {
+    PeerIndexes(final int nodeId, final ReplicaState state) {
         this.nodeId = nodeId;
-        this.file = file;
-        known = Arrays.stream(file.peerIds())
-                .mapToObj(peerId -> new HeldIndex(peerId, file.indexOf(peerId)))
+        this.state = state;
+        known = state.readPeers(damaged -> NodeEvents.memoryDamaged(nodeId, damaged)).entrySet().stream()
+                .map(peer -> new HeldIndex(peer.getKey(), peer.getValue()))
                 .toArray(HeldIndex[]::new);
-        final Path damaged = file.damagedPath();
-        if (damaged != null) {
-            NodeEvents.memoryDamaged(nodeId, damaged);
-        }
     }
 
     /** Returns the indexes of all known nodes. The caller must not change the array. */
@@ -104,11 +99,8 @@ final class PeerIndexes implements Agent {
      */
     private void write(final HeldIndex peer, final long index) {
         try {
-            file.write(peer.nodeId, index);
-            if (!peer.isDurable) {
-                file.sync();
-                peer.isDurable = true;
-            }
+            state.writePeer(peer.nodeId, index, !peer.isDurable);
+            peer.isDurable = true;
             hasFailed = false;
         } catch (final IOException e) {
             if (!hasFailed) {

@@ -5,13 +5,14 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
-import io.balsa.log.LogSyncAgent;
+import io.balsa.log.QueuedLog;
+import io.balsa.log.ReplicaState;
 import io.balsa.node.replica.peers.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores the data of the consensus core: term and vote, the entries that the core creates itself, and the record that this node has lost
- * acknowledged entries. {@link DiskWork} starts the requested syncs, and reports their end to the core.
+ * Stores the data of the consensus core: term and vote, the entries that the core creates itself, and the marks. No method waits for
+ * the disk. {@link DiskWork} starts the requested syncs, and reports their end to the core.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -19,18 +20,27 @@ final class RaftStorage {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
 
     private final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
-    private final NodeRecovery recovery;
-    private final LogStore log;
+    private final int nodeId;
+    private final ReplicaState state;
+    private final QueuedLog log;
     private final LogOrigin origin;
     private final TermStamps stamps;
-    private final LogSyncAgent sync;
 
-    RaftStorage(final NodeRecovery recovery, final LogOrigin origin, final TermStamps stamps, final LogSyncAgent sync) {
-        this.recovery = recovery;
-        log = recovery.log();
+    /** The newest loss mark, which may not be written yet. */
+    private long lostIndex;
+
+    RaftStorage(
+            final int nodeId,
+            final ReplicaState state,
+            final QueuedLog log,
+            final LogOrigin origin,
+            final TermStamps stamps) {
+        this.nodeId = nodeId;
+        this.state = state;
+        this.log = log;
         this.origin = origin;
         this.stamps = stamps;
-        this.sync = sync;
+        lostIndex = state.mustCatchUpTo();
     }
 
     LogStore log() {
@@ -39,8 +49,8 @@ final class RaftStorage {
 
     /** Stores term and vote, and requests their sync. */
     void storeHardState(final long sequence, final long term, final int votedFor) {
-        recovery.hardState().store(term, votedFor);
-        sync.request(sequence);
+        state.store(term, votedFor);
+        log.requestSync(sequence);
     }
 
     /**
@@ -63,24 +73,38 @@ final class RaftStorage {
 
     /** Requests a sync of all entries that were appended. */
     void requestSync(final long sequence) {
-        sync.request(sequence);
+        log.requestSync(sequence);
     }
 
     /**
-     * Makes the log's origin (its random id) final when the entry that contains it is committed. This must happen before the node applies
-     * later entries and answers their clients.
+     * Makes the log's origin (its random id) final when the entry that contains it is committed. Returns whether the origin is
+     * durable. Until then, the node must not apply later entries and answer their clients.
      */
-    void noteCommit(final long commitIndex) {
+    boolean noteCommit(final long commitIndex) {
         origin.onCommit(commitIndex);
+        return origin.isStored();
     }
 
-    /** See {@link NodeRecovery#noteLoss}. */
-    void noteLoss(final long index) {
-        recovery.noteLoss(index);
+    /** See {@link io.balsa.consensus.RaftOutput#onLossMark}. */
+    void markLoss(final long sequence, final long index) {
+        if (index == 0) {
+            NodeEvents.caughtUp(nodeId, lostIndex);
+        } else if (lostIndex == 0) {
+            NodeEvents.entriesLost(nodeId, log.lastIndex(), index);
+        }
+        final long marked = index == 0 ? 0 : Math.max(lostIndex, index);
+        lostIndex = marked;
+        log.inOrder(() -> state.writeLoss(marked));
+        log.requestSync(sequence);
     }
 
-    /** See {@link NodeRecovery#noteVoting}. */
-    void noteVoting(final boolean mayVote) {
-        recovery.noteVoting(mayVote);
+    /** See {@link io.balsa.consensus.RaftOutput#onMembershipMark}. */
+    boolean markMembership(final long sequence, final long index, final long term) {
+        if (index <= state.membershipIndex()) {
+            return false;
+        }
+        log.inOrder(() -> state.writeMembership(index, term));
+        log.requestSync(sequence);
+        return true;
     }
 }

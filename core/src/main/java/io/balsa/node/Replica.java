@@ -4,8 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
 import io.balsa.consensus.Raft;
-import io.balsa.log.LogSyncAgent;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.QueuedLog;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.SnapshotPublisher;
@@ -32,7 +31,7 @@ final class Replica {
     private final Raft raft;
     private final ApplyAgent apply;
     private final StageRecorder stageTimes;
-    private final RaftStorage storage;
+    private final QueuedLog log;
     private final CommandVersions versions;
     private final SessionOwners sessionOwners;
     private final ChangeRequests changes;
@@ -42,11 +41,11 @@ final class Replica {
     private final OutputRouter output;
     private final AvailabilityCheck availability;
 
-    /** Connects recovered parts with the host's transport and its sync. */
-    Replica(final ReplicaParts parts, final HostServices host, final Transport peers, final LogSyncAgent sync) {
+    /** Connects recovered parts with the host's transport. */
+    Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
         final NodeConfig config = parts.config();
         final int nodeId = config.nodeId();
-        final SegmentedLog log = parts.recovery().log();
+        log = parts.log();
         final Features features = parts.features();
         this.parts = parts;
         raft = parts.raft();
@@ -67,7 +66,8 @@ final class Replica {
         originSearch = new OriginSearch(
                 nodeId, raft, log, parts.origin(), parts.peerOrigins(), PartSettings.uses(config, Feature.LOG_ORIGINS));
 
-        storage = new RaftStorage(parts.recovery(), parts.origin(), parts.stamps(), sync);
+        final RaftStorage storage =
+                new RaftStorage(nodeId, parts.recovery().state(), log, parts.origin(), parts.stamps());
         final RoleChange roleChange =
                 new RoleChange(reads, stageTimes, apply, host.replies(), parts.adminRequests(), parts.counters());
         output = new OutputRouter(
@@ -96,7 +96,9 @@ final class Replica {
 
     /** Returns whether another thread has work for this replica. */
     boolean isPending() {
-        return parts.adminRequests().isPending() || parts.snapshots().isPending();
+        return log.isPending()
+                || parts.adminRequests().isPending()
+                || parts.snapshots().isPending();
     }
 
     /** Compares the exceptions of the state machine with those of the other members. */
@@ -152,20 +154,12 @@ final class Replica {
     }
 
     /**
-     * Executes the outputs of the core, and returns the amount of work. Two steps come first:
-     *
-     * <ul>
-     *   <li>If this node might lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
-     *       another node.
-     *   <li>If this node may vote again after a loss of entries, the record of that loss is removed from its disk. This comes
-     *       first because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's
-     *       vote, even after a crash.
-     * </ul>
+     * Executes the outputs of the core, and returns the amount of work. If this node might lose leadership, the listeners are
+     * notified first, because an outgoing message may help to elect another node.
      */
     int drain(final long nowNs) {
         leadership.update(nowNs);
-        storage.noteVoting(raft.status().mayVote());
-        return raft.drain(output) ? 1 : 0;
+        return (raft.drain(output) ? 1 : 0) + log.doWork();
     }
 
     /**

@@ -7,7 +7,7 @@ import io.balsa.apply.WitnessMachine;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.log.LogOrigin;
-import io.balsa.log.LogStore;
+import io.balsa.log.QueuedLog;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.replica.peers.AnnouncementHandler;
@@ -27,6 +27,7 @@ import io.balsa.statemachine.StateMachine;
 final class ReplicaParts {
     private final NodeConfig config;
     private final NodeRecovery recovery;
+    private final QueuedLog log;
     private final LogOrigin origin;
     private final PublishedStatus status;
     private final StateMachine stateMachine;
@@ -51,6 +52,7 @@ final class ReplicaParts {
             final NodeConfig config,
             final RaftConfig raftConfig,
             final NodeRecovery recovery,
+            final QueuedLog log,
             final LogOrigin origin,
             final StateMachine service,
             final PublishedStatus status,
@@ -58,6 +60,7 @@ final class ReplicaParts {
         final int nodeId = config.nodeId();
         this.config = config;
         this.recovery = recovery;
+        this.log = log;
         this.origin = origin;
         this.status = status;
         stateMachine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
@@ -68,23 +71,17 @@ final class ReplicaParts {
         raft = new Raft(raftConfig, recovery.recoveredState());
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
+        origin.writeWith(log::inOrder);
         peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin);
-        stamps = new TermStamps(raft, recovery.log());
+        stamps = new TermStamps(raft, log);
 
         zones = new Zones(config, raft);
-        peerIndexes = new PeerIndexes(nodeId, recovery.peerIndexes());
+        peerIndexes = new PeerIndexes(nodeId, recovery.state());
         reports = new PeerReports(config, raft, peerIndexes, zones, newestCommandVersion);
         features = new Features(nodeId, raft.status(), reports);
         witnessRule = new WitnessRule(config, raft, features);
         adminRequests = new AdminRequests(
-                config,
-                raft,
-                status,
-                recovery.log(),
-                host.addresses(),
-                features::isConnected,
-                this::isTooOld,
-                witnessRule);
+                config, raft, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
         gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));
 
         reads = new ReadQueue(
@@ -96,7 +93,7 @@ final class ReplicaParts {
                     PartSettings.snapshotPolicy(config),
                     host.addresses()::nodeIds,
                     host.clock(),
-                    new LocalReplica(raft, recovery.log(), origin, recovery.snapshots(), apply),
+                    new LocalReplica(raft, log, origin, recovery.snapshots(), apply),
                     host.replies(),
                     host.snapshots());
             states = new StateComparison(config, host.clock(), raft, apply, counters);
@@ -111,7 +108,7 @@ final class ReplicaParts {
                 recovery.log().newAppenderCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
-                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests, this::onMembership),
+                new MembershipApplier(config.nodeId(), raft, adminRequests, this::onMembership),
                 reads,
                 host.replies(),
                 host.gatewayId(),
@@ -121,7 +118,6 @@ final class ReplicaParts {
 
     /** Creates the handler for the messages of other members. */
     FrameHandler newDispatcher(final AnnouncementHandler addresses, final NetworkCounters networkCounters) {
-        final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
                 raft,
                 peerOrigins,
@@ -161,6 +157,10 @@ final class ReplicaParts {
 
     NodeRecovery recovery() {
         return recovery;
+    }
+
+    QueuedLog log() {
+        return log;
     }
 
     LogOrigin origin() {

@@ -67,7 +67,7 @@ public final class SnapshotCopy {
             return !disk.isDirectory(directory)
                     ? null
                     : disk.list(directory).stream()
-                            .filter(file -> SnapshotNames.nameOf(file).endsWith(SnapshotStore.SNAPSHOT))
+                            .filter(file -> SnapshotNames.nameOf(file).endsWith(SnapshotNames.SNAPSHOT))
                             .max(Comparator.naturalOrder())
                             .orElse(null);
         } catch (final IOException e) {
@@ -122,7 +122,7 @@ public final class SnapshotCopy {
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
-            final Path to = directory.resolve(SnapshotNames.name(head.index(), head.term()) + SnapshotStore.SNAPSHOT);
+            final Path to = directory.resolve(SnapshotNames.name(head.index(), head.term()) + SnapshotNames.SNAPSHOT);
             return write(disk, reader, head, to, progress);
         } catch (final IOException e) {
             throw StorageException.of("snapshot directory cannot be created", directory, e);

@@ -38,7 +38,7 @@ public final class SnapshotInspector {
             throw StorageException.of("snapshots cannot be listed", directory, e);
         }
         for (final Path file : files) {
-            if (SnapshotNames.nameOf(file).endsWith(SnapshotStore.SNAPSHOT)) {
+            if (SnapshotNames.nameOf(file).endsWith(SnapshotNames.SNAPSHOT)) {
                 final SnapshotReport report = inspectFile(disk, file, owner, progress);
                 if (report.isWhole() || disk.exists(file)) {
                     reports.add(report);

@@ -1,7 +1,5 @@
 package io.balsa.snapshot;
 
-import static io.balsa.snapshot.SnapshotStore.SNAPSHOT;
-
 import io.balsa.disk.FileNumber;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
  * <p>Threading: stateless.
  */
 final class SnapshotNames {
+    static final String SNAPSHOT = ".snapshot";
+
     /** Number of digits of the index in a file name, enough for the largest index. */
     private static final int DIGITS = 20;
 

@@ -94,10 +94,11 @@ public final class SnapshotReceiver implements AutoCloseable {
     private long unforcedLength;
     private int discardCount;
 
-    SnapshotReceiver(final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotStore store) {
-        this.disk = disk;
-        this.directory = directory;
-        this.owner = owner;
+    /** Creates a receiver for snapshots from other nodes. A store may have only one receiver at a time. */
+    public SnapshotReceiver(final SnapshotStore store) {
+        disk = store.disk();
+        directory = store.directory();
+        owner = store.owner();
         this.store = store;
     }
 
@@ -267,6 +268,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     private void requireSameLog() throws IOException {
+        store.deleteHidden();
         if (store.discardCount() != discardCount) {
             throw new IOException("the snapshot belongs to a log that this node has since discarded");
         }
@@ -277,9 +279,9 @@ public final class SnapshotReceiver implements AutoCloseable {
         final SnapshotHead received = Objects.requireNonNull(head).withoutState();
         abandon();
         synchronized (store) {
-            requireSameLog();
             if (store.isNewer(received.index())) {
-                try (SnapshotWriter writer = store.newWriter(received)) {
+                try (SnapshotWriter writer = SnapshotWriter.create(store, received)) {
+                    requireSameLog();
                     writer.publish();
                 }
             }

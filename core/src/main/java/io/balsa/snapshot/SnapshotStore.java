@@ -1,5 +1,6 @@
 package io.balsa.snapshot;
 
+import static io.balsa.snapshot.SnapshotNames.SNAPSHOT;
 import static io.balsa.snapshot.SnapshotNames.name;
 import static io.balsa.snapshot.SnapshotNames.nameOf;
 import static io.balsa.snapshot.SnapshotNames.requireOurs;
@@ -18,6 +19,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +48,6 @@ public final class SnapshotStore {
     /** Name of the directory. */
     public static final String DIRECTORY = Damage.SNAPSHOT_DIRECTORY;
 
-    static final String SNAPSHOT = ".snapshot";
     private static final String UNFINISHED = ".unfinished";
     private static final String SET_ASIDE = ".damaged";
     static final String PARTIAL = ".partial";
@@ -75,8 +77,11 @@ public final class SnapshotStore {
      * an older snapshot, because the log lacks the entries between the two snapshots.
      */
     private long withdrawnIndex;
-    /** Number of calls of {@link #discardAfter}. */
-    private volatile int discardCount;
+    /** Snapshots after this index are discarded, but their files may still exist. */
+    private final AtomicLong hiddenAfter = new AtomicLong(Long.MAX_VALUE);
+
+    /** Number of calls of {@link #hideAfter}. */
+    private final AtomicInteger discardCount = new AtomicInteger();
 
     private SnapshotStore(
             final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotConfig config)
@@ -195,7 +200,7 @@ public final class SnapshotStore {
 
     /** Returns the newest snapshot, or null if there is none yet. */
     public @Nullable SnapshotFile latest() {
-        final List<SnapshotFile> files = retained;
+        final List<SnapshotFile> files = visible();
         return files.isEmpty() ? null : files.get(files.size() - 1);
     }
 
@@ -207,13 +212,13 @@ public final class SnapshotStore {
 
     /** Returns the index of the oldest snapshot, or 0 if there is none yet. */
     public long oldestIndex() {
-        final List<SnapshotFile> files = retained;
+        final List<SnapshotFile> files = visible();
         return files.isEmpty() ? 0 : files.get(0).head().index();
     }
 
     /** Returns the snapshot with the given id, or null if this node does not have it. */
     public @Nullable SnapshotFile find(final SnapshotId id) {
-        for (final SnapshotFile file : retained) {
+        for (final SnapshotFile file : visible()) {
             if (file.id().equals(id)) {
                 return file;
             }
@@ -223,7 +228,7 @@ public final class SnapshotStore {
 
     /** Returns the snapshot with the given index, or null if this node does not have it. */
     public @Nullable SnapshotFile find(final long index) {
-        for (final SnapshotFile file : retained) {
+        for (final SnapshotFile file : visible()) {
             if (file.head().index() == index) {
                 return file;
             }
@@ -242,6 +247,9 @@ public final class SnapshotStore {
      * as the oldest snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
+        if (hiddenAfter.get() != Long.MAX_VALUE) {
+            return 0;
+        }
         return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
     }
 
@@ -250,7 +258,7 @@ public final class SnapshotStore {
      * {@link #write} deletes them if necessary. A negative result means that another snapshot of that length does not fit. Thread-safe.
      */
     public long spareBytes() {
-        final List<SnapshotFile> files = retained;
+        final List<SnapshotFile> files = visible();
         long bytes = freeBytes.getAsLong();
         if (bytes == Long.MAX_VALUE) {
             // The free space is not known. Return half the maximum, so that the caller's sums do not overflow.
@@ -286,12 +294,9 @@ public final class SnapshotStore {
         return new SnapshotHead(owner, sequence, index, term, membership, config.chunkLength());
     }
 
-    /**
-     * Starts a new snapshot. The caller must publish or close it before it starts the next one.
-     *
-     * @param head result of {@link #nextHead}, with a higher index than the newest snapshot
-     */
-    public SnapshotWriter newWriter(final SnapshotHead head) throws IOException {
+    /** Creates the file for a new snapshot of this node. */
+    DiskFile createFile(final SnapshotHead head) throws IOException {
+        deleteHidden();
         if (!isNewer(head.index())) {
             throw new IllegalArgumentException(
                     "snapshot would not be the newest: index=" + head.index() + ", newest=" + latest());
@@ -301,7 +306,7 @@ public final class SnapshotStore {
             // Delete the file that an earlier, failed attempt has left.
             disk.delete(file);
         }
-        return SnapshotWriter.create(disk, file, head, this);
+        return disk.create(file);
     }
 
     /**
@@ -314,9 +319,16 @@ public final class SnapshotStore {
         return SnapshotReader.open(disk, file.path());
     }
 
-    /** Creates a receiver for snapshots from other nodes. Only one receiver may be used at a time. */
-    public SnapshotReceiver newReceiver() {
-        return new SnapshotReceiver(disk, directory, owner, this);
+    Disk disk() {
+        return disk;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    StorageIdentity owner() {
+        return owner;
     }
 
     /**
@@ -395,13 +407,34 @@ public final class SnapshotStore {
     }
 
     /**
-     * Durably deletes the snapshots after the given index, because they belong to another log. If a snapshot is being received, that
-     * transfer will fail, see {@link SnapshotReceiver#offeredAt}.
+     * Stops using the snapshots after the given index, because they belong to another log. If a snapshot is being received, that
+     * transfer will fail, see {@link SnapshotReceiver#offeredAt}. This method takes no lock. The caller must also run {@link #deleteHidden}.
+     */
+    public void hideAfter(final long index) {
+        discardCount.incrementAndGet();
+        hiddenAfter.accumulateAndGet(index, Math::min);
+    }
+
+    private List<SnapshotFile> visible() {
+        final long index = hiddenAfter.get();
+        return index == Long.MAX_VALUE
+                ? retained
+                : retained.stream().filter(file -> file.head().index() <= index).toList();
+    }
+
+    /**
+     * Durably deletes the hidden snapshots. This also happens before a new snapshot, which would otherwise be hidden, too.
      *
      * @throws StorageException if a file cannot be deleted
      */
-    public synchronized void discardAfter(final long index) {
-        discardCount++;
+    public synchronized void deleteHidden() {
+        for (long index = hiddenAfter.get(); index != Long.MAX_VALUE; index = hiddenAfter.get()) {
+            deleteAfter(index);
+            hiddenAfter.compareAndSet(index, Long.MAX_VALUE);
+        }
+    }
+
+    private void deleteAfter(final long index) {
         retained =
                 retained.stream().filter(file -> file.head().index() <= index).toList();
         sufficientIndex = Math.min(sufficientIndex, newestIndex());
@@ -417,9 +450,9 @@ public final class SnapshotStore {
         }
     }
 
-    /** Returns the number of calls of {@link #discardAfter}. */
+    /** Returns the number of calls of {@link #hideAfter}. */
     public int discardCount() {
-        return discardCount;
+        return discardCount.get();
     }
 
     boolean isNewer(final long index) {

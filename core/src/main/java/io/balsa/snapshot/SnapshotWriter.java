@@ -50,14 +50,9 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
     private State state = State.OPEN;
 
     private SnapshotWriter(
-            final Disk disk,
-            final Path path,
-            final DiskFile file,
-            final SnapshotHead head,
-            final SnapshotStore store,
-            final ByteBuffer bytes) {
-        this.disk = disk;
-        this.path = path;
+            final DiskFile file, final SnapshotHead head, final SnapshotStore store, final ByteBuffer bytes) {
+        disk = store.disk();
+        path = file.path();
         this.file = file;
         this.head = head;
         this.store = store;
@@ -65,10 +60,14 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         chunk = new UnsafeBuffer(bytes);
     }
 
-    static SnapshotWriter create(final Disk disk, final Path path, final SnapshotHead head, final SnapshotStore store)
-            throws IOException {
+    /**
+     * Starts a new snapshot. The caller must publish or close it before it starts the next one.
+     *
+     * @param head result of {@link SnapshotStore#nextHead}, with a higher index than the newest snapshot
+     */
+    public static SnapshotWriter create(final SnapshotStore store, final SnapshotHead head) throws IOException {
         final ByteBuffer bytes = MemoryShortage.allocateTo("write", head.chunkLength());
-        final SnapshotWriter writer = new SnapshotWriter(disk, path, disk.create(path), head, store, bytes);
+        final SnapshotWriter writer = new SnapshotWriter(store.createFile(head), head, store, bytes);
         boolean done = false;
         try {
             writer.writeHead();

@@ -108,7 +108,7 @@ class ReplicaSnapshotTest {
 
     private static void send(final SnapshotStore from, final SnapshotFile file, final SnapshotStore to) {
         try (SnapshotSender sender = new SnapshotSender(from, TimeUnit.MILLISECONDS.toNanos(10));
-                SnapshotReceiver receiver = to.newReceiver()) {
+                SnapshotReceiver receiver = new SnapshotReceiver(to)) {
             final PartRequests requests = new PartRequests(4, 10);
             receiver.begin(file.id());
             while (to.latest() == null) {

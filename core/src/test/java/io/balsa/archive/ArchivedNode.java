@@ -81,7 +81,8 @@ final class ArchivedNode implements ArchiveSource, AutoCloseable {
     void takeSnapshot(final int bytes) {
         final SnapshotStore store =
                 SnapshotStore.open(disk, DATA, directory.identity(), SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(appliedIndex, term, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer =
+                SnapshotWriter.create(store, store.nextHead(appliedIndex, term, Membership.ofVoters(1)))) {
             writer.write(new UnsafeBuffer(new byte[bytes]), 0, bytes);
             snapshot = writer.publish();
         } catch (final IOException e) {

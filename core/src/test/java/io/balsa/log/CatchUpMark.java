@@ -2,8 +2,6 @@ package io.balsa.log;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** Reads the index up to which a running node must catch up. */
@@ -13,10 +11,9 @@ public final class CatchUpMark {
     /** Returns whether a node must get entries again before it votes. */
     public static boolean isSet(final Path dataDirectory) {
         final Disk disk = new FileDisk();
-        try {
-            return IndexMark.CATCH_UP.read(disk, dataDirectory, DataDirectory.identityOf(disk, dataDirectory)) > 0;
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return StateFile.CATCH_UP
+                        .read(disk, dataDirectory, DataDirectory.identityOf(disk, dataDirectory))
+                        .value()
+                > 0;
     }
 }

@@ -33,16 +33,16 @@ class DataDirectoryTest {
     @Test
     void shouldKeepEverythingWhenReopened() {
         try (DataDirectory directory = open(disk, ROOT);
-                HardStateFile state = directory.openHardState();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState state = directory.state();
             state.store(3, 1);
             state.force();
             append(log, 10, 3, 100);
         }
 
         try (DataDirectory directory = DataDirectory.open(disk, ROOT, 7, 1, 0xdef, LogFixture.CONFIG);
-                HardStateFile state = directory.openHardState();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState state = directory.state();
             assertThat(directory.identity())
                     .as("the incarnation does not change")
                     .isEqualTo(new StorageIdentity(7, 1, 0xabc));
@@ -82,8 +82,8 @@ class DataDirectoryTest {
 
     @Test
     void shouldNameBothIdsWhenItBelongsToAnotherClusterOrNode() {
-        try (DataDirectory directory = open(disk, ROOT);
-                HardStateFile state = directory.openHardState()) {
+        try (DataDirectory directory = open(disk, ROOT)) {
+            final ReplicaState state = directory.state();
             state.store(1, 0);
             state.force();
         }
@@ -99,20 +99,23 @@ class DataDirectoryTest {
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldTakeAnotherIdWhenTheNodeHasPromisedNothing(final Survival survival) throws IOException {
-        try (DataDirectory directory = DataDirectory.open(disk, ROOT, 8, 2, 1, LogFixture.CONFIG, 1, 2, 3);
-                PeerIndexFile peers = directory.openPeerIndexes()) {
-            peers.write(3, 1);
+        try (DataDirectory directory = DataDirectory.open(disk, ROOT, 8, 2, 1, LogFixture.CONFIG, 1, 2, 3)) {
+            final ReplicaState peers = directory.state();
+            peers.writePeer(3, 1, false);
         }
 
         open(disk, ROOT).close();
 
         final SimDisk afterCut = disk.afterPowerCut(survival, new Random(1));
         try (DataDirectory directory = open(afterCut, ROOT);
-                HardStateFile state = directory.openHardState();
-                SegmentedLog log = directory.openLog();
-                PeerIndexFile peers = directory.openPeerIndexes()) {
+                SegmentedLog log = directory.openLog()) {
+            final ReplicaState peers = directory.state();
+            final ReplicaState state = directory.state();
             assertThat(directory.identity()).isEqualTo(new StorageIdentity(7, 1, 0xabc));
-            assertThat(state.term() + log.lastIndex() + peers.indexOf(3)).isZero();
+            assertThat(state.term()
+                            + log.lastIndex()
+                            + peers.readPeers(file -> {}).getOrDefault(3, 0L))
+                    .isZero();
         }
     }
 
@@ -199,11 +202,11 @@ class DataDirectoryTest {
         try (DataDirectory directory = open(disk, ROOT)) {
             disk.leaveRoom(0);
 
-            directory.membershipIndex(7, 1);
-            directory.membershipIndex(9, 1);
+            directory.state().writeMembership(7, 1);
+            directory.state().writeMembership(9, 1);
         }
         try (DataDirectory directory = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), ROOT)) {
-            assertThat(directory.membershipIndex()).isEqualTo(9);
+            assertThat(directory.state().membershipIndex()).isEqualTo(9);
         }
     }
 
@@ -215,13 +218,13 @@ class DataDirectoryTest {
             for (int operation = 1; cut; operation++) {
                 final SimDisk copy = disk.afterPowerCut(Survival.ALL, new Random(1));
                 try (DataDirectory directory = open(copy, ROOT)) {
-                    directory.membershipIndex(7, 1);
+                    directory.state().writeMembership(7, 1);
                     copy.cutPowerAfter(operation);
-                    cut = isCut(() -> directory.membershipIndex(9, 1));
+                    cut = isCut(() -> directory.state().writeMembership(9, 1));
                 }
 
                 try (DataDirectory directory = open(copy.afterPowerCut(survival, new Random(operation)), ROOT)) {
-                    assertThat(directory.membershipIndex()).isIn(cut ? 7L : 9L, 9L);
+                    assertThat(directory.state().membershipIndex()).isIn(cut ? 7L : 9L, 9L);
                 }
             }
         }
@@ -241,7 +244,7 @@ class DataDirectoryTest {
         open(disk, ROOT).close();
         disk.delete(ROOT.resolve("hard-state"));
         try (DataDirectory directory = open(disk, ROOT)) {
-            assertThat(messageOf(directory::openHardState)).contains("missing", "hard-state");
+            assertThat(messageOf(directory::state)).contains("missing", "hard-state");
         }
 
         disk.delete(ROOT.resolve("log/0000000001.log"));
@@ -269,18 +272,19 @@ class DataDirectoryTest {
     @Test
     void shouldKeepAMarkWhoseSyncFailedWhenThePowerIsCutLater() {
         try (DataDirectory directory = open(disk, ROOT)) {
+            final ReplicaState state = directory.state();
             disk.failForceOf("catch-up");
-            assertThat(messageOf(() -> directory.mustCatchUp(50))).contains("catch-up");
+            assertThat(messageOf(() -> state.writeLoss(50))).contains("catch-up");
             disk.killProcess();
         }
         final long found;
         try (DataDirectory directory = open(disk, ROOT)) {
-            found = directory.mustCatchUpTo();
+            found = directory.state().mustCatchUpTo();
         }
 
         try (DataDirectory directory = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), ROOT)) {
             assertThat(found).isEqualTo(50);
-            assertThat(directory.mustCatchUpTo()).isEqualTo(50);
+            assertThat(directory.state().mustCatchUpTo()).isEqualTo(50);
         }
     }
 
@@ -295,14 +299,14 @@ class DataDirectoryTest {
     @Test
     void shouldSurviveAPowerCutWhenItsParentDirectoriesAreNew() {
         final Path deep = Path.of("/srv/balsa/data/node-1");
-        try (DataDirectory directory = open(disk, deep);
-                HardStateFile state = directory.openHardState()) {
+        try (DataDirectory directory = open(disk, deep)) {
+            final ReplicaState state = directory.state();
             state.store(3, 1);
             state.force();
         }
 
-        try (DataDirectory directory = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), deep);
-                HardStateFile state = directory.openHardState()) {
+        try (DataDirectory directory = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), deep)) {
+            final ReplicaState state = directory.state();
             assertThat(state.term()).isEqualTo(3);
         }
     }
@@ -322,14 +326,14 @@ class DataDirectoryTest {
                 assertThat(operation).isLessThan(100);
             }
             fresh.killProcess();
-            try (DataDirectory directory = open(fresh, ROOT);
-                    HardStateFile state = directory.openHardState()) {
+            try (DataDirectory directory = open(fresh, ROOT)) {
+                final ReplicaState state = directory.state();
                 state.store(3, 1);
                 state.force();
             }
 
-            try (DataDirectory directory = open(fresh.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), ROOT);
-                    HardStateFile state = directory.openHardState()) {
+            try (DataDirectory directory = open(fresh.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), ROOT)) {
+                final ReplicaState state = directory.state();
                 assertThat(state.term()).as("killed at operation %d", operation).isEqualTo(3);
             }
         }
@@ -352,8 +356,8 @@ class DataDirectoryTest {
 
             final SimDisk found = fresh.afterPowerCut(survival, random);
             try (DataDirectory directory = open(found, ROOT);
-                    HardStateFile state = directory.openHardState();
                     SegmentedLog log = directory.openLog()) {
+                final ReplicaState state = directory.state();
                 assertThat(state.term()).isZero();
                 assertThat(log.lastIndex()).isZero();
                 append(log, 3, 1, 10);

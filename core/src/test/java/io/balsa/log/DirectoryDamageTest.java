@@ -43,19 +43,20 @@ class DirectoryDamageTest {
     @BeforeEach
     void makeDirectory() throws IOException {
         try (DataDirectory directory = open(whole());
-                HardStateFile hardState = directory.openHardState();
-                PeerIndexFile peers = directory.openPeerIndexes();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState peers = directory.state();
+            final ReplicaState hardState = directory.state();
             hardState.store(3, 2);
             hardState.force();
             LogFixture.append(log, 25, 2, 1000);
             log.force();
-            directory.mustCatchUp(50);
-            directory.membershipIndex(7, 1);
-            peers.write(2, 24);
-            peers.write(3, 25);
+            directory.state().writeLoss(50);
+            directory.state().writeMembership(7, 1);
+            peers.writePeer(2, 24, false);
+            peers.writePeer(3, 25, false);
             final SnapshotStore snapshots = snapshots(directory);
-            try (SnapshotWriter writer = snapshots.newWriter(snapshots.nextHead(20, 2, Membership.ofVoters(1, 2, 3)))) {
+            try (SnapshotWriter writer =
+                    SnapshotWriter.create(snapshots, snapshots.nextHead(20, 2, Membership.ofVoters(1, 2, 3)))) {
                 writer.write(LogFixture.payload(20, 2, STATE_LENGTH), 0, STATE_LENGTH);
                 writer.publish();
             }
@@ -98,9 +99,9 @@ class DirectoryDamageTest {
 
     private Content read(final Path path) {
         try (DataDirectory directory = open(path);
-                HardStateFile hardState = directory.openHardState();
-                PeerIndexFile peers = directory.openPeerIndexes();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState peers = directory.state();
+            final ReplicaState hardState = directory.state();
             final SnapshotFile snapshot =
                     Objects.requireNonNull(snapshots(directory).latest());
             SnapshotCopy.verify(disk, snapshot.path(), bytes -> {});
@@ -108,12 +109,16 @@ class DirectoryDamageTest {
                     hardState.term(),
                     hardState.votedFor(),
                     LogFixture.read(log),
-                    List.of(directory.mustCatchUpTo(), directory.membershipIndex(), peers.indexOf(2), peers.indexOf(3)),
+                    List.of(
+                            directory.state().mustCatchUpTo(),
+                            directory.state().membershipIndex(),
+                            peers.readPeers(file -> {}).getOrDefault(2, 0L),
+                            peers.readPeers(file -> {}).getOrDefault(3, 0L)),
                     snapshot.head().index());
-            if (peers.damagedPath() != null) {
+            peers.readPeers(file -> {
                 // A node continues without this file, and reports the damage.
-                throw new StorageException("a member is forgotten: file=" + peers.damagedPath());
-            }
+                throw new StorageException("a member is forgotten: file=" + file);
+            });
             return content;
         }
     }

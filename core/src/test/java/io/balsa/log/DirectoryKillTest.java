@@ -53,8 +53,8 @@ class DirectoryKillTest {
             final Promise promised = workUntilKilled(round, 50 + random.nextInt(400));
 
             try (DataDirectory directory = open(folder);
-                    HardStateFile hardState = directory.openHardState();
                     SegmentedLog log = directory.openLog()) {
+                final ReplicaState hardState = directory.state();
                 assertThat(log.lastIndex()).as("round %d", round).isGreaterThanOrEqualTo(promised.lastIndex());
                 assertThat(LogFixture.read(log)).hasSize((int) (log.lastIndex() - log.baseIndex()));
                 final LogInspection inspection = LogInspector.inspect(new FileDisk(), folder);
@@ -127,8 +127,8 @@ class DirectoryKillTest {
         final Random random = new Random(Integer.parseInt(arguments[1]));
         final PrintStream output = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         try (DataDirectory directory = open(Path.of(arguments[0]));
-                HardStateFile hardState = directory.openHardState();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState hardState = directory.state();
             final SnapshotStore snapshots = snapshots(directory);
             final SnapshotFile found = snapshots.latest();
             long snapshotIndex = found == null ? 0 : found.head().index();
@@ -162,7 +162,8 @@ class DirectoryKillTest {
 
     private static long takeSnapshot(final SnapshotStore snapshots, final long index, final long term)
             throws IOException {
-        try (SnapshotWriter writer = snapshots.newWriter(snapshots.nextHead(index, term, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer =
+                SnapshotWriter.create(snapshots, snapshots.nextHead(index, term, Membership.ofVoters(1)))) {
             writer.write(LogFixture.payload(index, term, STATE_LENGTH), 0, STATE_LENGTH);
             return writer.publish().head().index();
         }

@@ -104,10 +104,10 @@ class LogAllocationTest {
 
     @Test
     void shouldAllocateNothingWhenSyncing() throws Exception {
-        HardStateFile.create(new FileDisk(), folder.resolve("hard-state"), IDENTITY);
-        try (HardStateFile hardState = HardStateFile.open(new FileDisk(), folder.resolve("hard-state"), IDENTITY)) {
+        try (DataDirectory directory =
+                DataDirectory.open(new FileDisk(), folder.resolve("state"), 7, 1, 1, LogFixture.CONFIG)) {
             final LogSyncAgent agent =
-                    new LogSyncAgent(log, hardState, SyncPolicy.NEVER, SystemNanoClock.INSTANCE, () -> {});
+                    new LogSyncAgent(log, directory.state(), SyncPolicy.NEVER, SystemNanoClock.INSTANCE, () -> {});
             final SegmentAgent segments = new SegmentAgent(log, SystemNanoClock.INSTANCE);
             final long[] sequence = new long[1];
             assertThat(leastAllocated(() -> {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class LogCompactionTest {
     private final SimDisk disk = new SimDisk();
 
-    private static void prepareAll(final LogStore log) {
+    private static void prepareAll(final SegmentedLog log) {
         int steps = 0;
         while (log.prepare()) {
             assertThat(++steps).as("prepare completes").isLessThan(1000);

@@ -61,7 +61,7 @@ final class LogFixture {
     }
 
     /** Reads the whole log with a cursor and checks every payload. */
-    static List<Entry> read(final LogStore log) {
+    static List<Entry> read(final SegmentedLog log) {
         final List<Entry> entries = new ArrayList<>();
         final LogCursor cursor = log.newCursor();
         cursor.seek(log.firstIndex());

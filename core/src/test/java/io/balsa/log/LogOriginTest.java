@@ -224,7 +224,7 @@ class LogOriginTest {
     @Test
     void shouldKeepTheFileWhenItCannotBeOpenedOnceAtTheStart() {
         try (DataDirectory directory = open()) {
-            directory.beginAfter(50);
+            directory.state().writeOrigin(OriginMark.restoredAt(50));
         }
         final OriginMark noted = OriginMark.read(disk, ROOT, identity());
         for (int read = 1; read < 40; read++) {
@@ -293,7 +293,7 @@ class LogOriginTest {
     void shouldCreateANewOriginAfterABackup() {
         try (DataDirectory directory = open();
                 SegmentedLog log = directory.openLog()) {
-            directory.beginAfter(50);
+            directory.state().writeOrigin(OriginMark.restoredAt(50));
             log.reset(50, 4);
 
             final LogOrigin origin = directory.openOrigin(log, () -> NUMBER);

@@ -200,7 +200,7 @@ class LogRepairTest {
             assertThat(outcome.lastIndex()).isEqualTo(injury.kept);
             assertThat(outcome.mustCatchUpTo()).isEqualTo(50);
             assertThat(outcome.damage()).isNotEmpty();
-            assertThat(directory.mustCatchUpTo()).isEqualTo(50);
+            assertThat(directory.state().mustCatchUpTo()).isEqualTo(50);
             assertThat(LogInspector.inspect(disk, ROOT).isSound()).isTrue();
             checkKept(directory, injury.kept);
         }
@@ -241,17 +241,17 @@ class LogRepairTest {
     void shouldDurablyClearTheMarkAfterCatchingUp() throws IOException {
         injure(disk, Injury.ENTRY_IN_THE_MIDDLE);
         try (DataDirectory directory = open(disk)) {
-            assertThat(directory.mustCatchUpTo()).isZero();
+            assertThat(directory.state().mustCatchUpTo()).isZero();
             directory.repairLog(NewestSnapshot.NONE);
         }
         final SimDisk found = disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1));
         try (DataDirectory directory = open(found)) {
-            assertThat(directory.mustCatchUpTo()).isEqualTo(50);
-            directory.caughtUp();
-            assertThat(directory.mustCatchUpTo()).isZero();
+            assertThat(directory.state().mustCatchUpTo()).isEqualTo(50);
+            directory.state().writeLoss(0);
+            assertThat(directory.state().mustCatchUpTo()).isZero();
         }
         try (DataDirectory directory = open(found.afterPowerCut(Survival.FORCED_ONLY, new Random(1)))) {
-            assertThat(directory.mustCatchUpTo()).isZero();
+            assertThat(directory.state().mustCatchUpTo()).isZero();
         }
     }
 
@@ -261,10 +261,13 @@ class LogRepairTest {
         try (DataDirectory directory = open(disk)) {
             directory.repairLog(NewestSnapshot.NONE);
             disk.damage(ROOT.resolve("catch-up"), 30, new byte[] {77});
-            assertThat(directory.mustCatchUpTo()).as("one slot is enough").isEqualTo(50);
-            disk.damage(ROOT.resolve("catch-up"), 4096 + 30, new byte[] {77});
-            assertThat(messageOf(directory::mustCatchUpTo)).contains("damaged", "catch-up");
+            assertThat(directory.state().mustCatchUpTo())
+                    .as("one slot is enough")
+                    .isEqualTo(50);
         }
+        disk.damage(ROOT.resolve("catch-up"), 30, new byte[] {77});
+        disk.damage(ROOT.resolve("catch-up"), 4096 + 30, new byte[] {77});
+        assertThat(messageOf(() -> open(disk))).contains("damaged", "catch-up");
     }
 
     @Thorough
@@ -284,12 +287,12 @@ class LogRepairTest {
                     if (!opens(directory)) {
                         directory.repairLog(NewestSnapshot.NONE);
                     } else {
-                        assertThat(directory.mustCatchUpTo())
+                        assertThat(directory.state().mustCatchUpTo())
                                 .as("%s, cut at operation %d: a repaired log is marked", survival, operation)
                                 .isEqualTo(50);
                     }
                     checkKept(directory, injury.kept);
-                    assertThat(directory.mustCatchUpTo()).isEqualTo(50);
+                    assertThat(directory.state().mustCatchUpTo()).isEqualTo(50);
                 }
             }
         }

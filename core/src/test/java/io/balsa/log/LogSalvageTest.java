@@ -72,7 +72,7 @@ class LogSalvageTest {
         }
     }
 
-    private static void prepareAll(final LogStore log) {
+    private static void prepareAll(final SegmentedLog log) {
         int steps = 0;
         while (log.prepare()) {
             assertThat(++steps).as("prepare completes").isLessThan(1000);
@@ -140,7 +140,7 @@ class LogSalvageTest {
         try (DataDirectory directory = open(disk);
                 SegmentedLog log = directory.openLog()) {
             assertThat(log.baseIndex()).isEqualTo(baseIndex);
-            assertThat(directory.mustCatchUpTo()).isEqualTo(lastIndex == 50 ? 0 : 50);
+            assertThat(directory.state().mustCatchUpTo()).isEqualTo(lastIndex == 50 ? 0 : 50);
         }
     }
 

@@ -25,13 +25,13 @@ class LogSyncAgentTest {
     private final SimDisk disk = new SimDisk();
     private final AtomicInteger wakeups = new AtomicInteger();
     private DataDirectory directory;
-    private HardStateFile hardState;
+    private ReplicaState hardState;
     private SegmentedLog log;
 
     @BeforeEach
     void open() {
         directory = DataDirectory.open(disk, ROOT, 7, 1, 1, LogFixture.CONFIG);
-        hardState = directory.openHardState();
+        hardState = directory.state();
         log = directory.openLog();
     }
 
@@ -39,7 +39,6 @@ class LogSyncAgentTest {
     void close() {
         disk.failForceOf(null);
         log.close();
-        hardState.close();
         directory.close();
     }
 
@@ -58,7 +57,7 @@ class LogSyncAgentTest {
     @Test
     void shouldReturnTheStartTimeOfARunningSync() {
         final long[] during = new long[2];
-        final LogStore watching = new MemoryLogStore(10, 1000) {
+        final DurableLog watching = new MemoryLogStore(10, 1000) {
             @Override
             public void force() {
                 during[0] = agentOf[0].syncStartNs();
@@ -84,7 +83,7 @@ class LogSyncAgentTest {
     void shouldCountASyncAsSlowWhenItTakesLongerThanTheLimit() {
         final AtomicLong nowNs = new AtomicLong();
         final AtomicLong forceNs = new AtomicLong();
-        final LogStore slow = new MemoryLogStore(10, 1000) {
+        final DurableLog slow = new MemoryLogStore(10, 1000) {
             @Override
             public void force() {
                 nowNs.addAndGet(forceNs.get());
@@ -209,7 +208,7 @@ class LogSyncAgentTest {
     void shouldOfferNoShortWriteAfterASlowOne() {
         final AtomicLong nowNs = new AtomicLong();
         final AtomicLong writeNs = new AtomicLong(1_000_001);
-        final LogStore store = new MemoryLogStore(10, 1000) {
+        final DurableLog store = new MemoryLogStore(10, 1000) {
             @Override
             public void flush() {
                 nowNs.addAndGet(writeNs.get());

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A log in a single block of memory, for tests of classes that use a {@link LogStore}. It has no cursors. */
-public class MemoryLogStore implements LogStore {
+public class MemoryLogStore implements DurableLog {
     private static final int MAX_PAYLOAD_LENGTH = 64 * 1024;
 
     private final ByteBuffer bytes;
@@ -44,11 +44,6 @@ public class MemoryLogStore implements LogStore {
     @Override
     public long lastIndex() {
         return entryCount;
-    }
-
-    @Override
-    public long firstIndexWithin(final long bytes, final long untilIndex) {
-        return firstIndex();
     }
 
     /** Returns the memory, which contains the entries in order. */
@@ -105,18 +100,8 @@ public class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public long baseTerm() {
-        return 0;
-    }
-
-    @Override
     public long compactPrefix(final long firstIndexToKeep) {
         return firstIndex();
-    }
-
-    @Override
-    public void reset(final long index, final long term) {
-        throw new UnsupportedOperationException();
     }
 
     @Override
@@ -130,11 +115,6 @@ public class MemoryLogStore implements LogStore {
         }
         range.wrap(buffer, bytes, start, offsetOf(fromIndex + count) - start, count);
         return count;
-    }
-
-    @Override
-    public LogCursor newCursor() {
-        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,26 +26,36 @@ class PeerIndexFileTest {
         return PeerIndexFile.open(disk, FILE, IDENTITY);
     }
 
+    private static long indexOf(final PeerIndexFile file, final int peerId) {
+        return file.read(damaged -> {}).getOrDefault(peerId, 0L);
+    }
+
+    private static Path damagedPath(final PeerIndexFile file) {
+        final AtomicReference<Path> damaged = new AtomicReference<>();
+        file.read(damaged::set);
+        return damaged.get();
+    }
+
     @Test
     void shouldHaveTheIndexOfEachMemberWhenReopened() throws IOException {
         disk.createDirectories(Path.of("/data"));
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).as("index unknown").isZero();
+            assertThat(indexOf(file, 2)).as("index unknown").isZero();
             file.write(3, 70);
             file.write(2, 40);
             file.write(2, 50);
         }
 
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isEqualTo(50);
-            assertThat(file.indexOf(3)).isEqualTo(70);
-            assertThat(file.indexOf(4)).isZero();
+            assertThat(indexOf(file, 2)).isEqualTo(50);
+            assertThat(indexOf(file, 3)).isEqualTo(70);
+            assertThat(indexOf(file, 4)).isZero();
             // New members do not overwrite the records of others.
             file.write(4, 60);
             file.write(3, 80);
-            assertThat(file.indexOf(2)).isEqualTo(50);
-            assertThat(file.indexOf(3)).isEqualTo(80);
-            assertThat(file.indexOf(4)).isEqualTo(60);
+            assertThat(indexOf(file, 2)).isEqualTo(50);
+            assertThat(indexOf(file, 3)).isEqualTo(80);
+            assertThat(indexOf(file, 4)).isEqualTo(60);
         }
     }
 
@@ -59,8 +70,8 @@ class PeerIndexFileTest {
             }
 
             try (PeerIndexFile found = open(disk.afterPowerCut(survival, new Random(index)))) {
-                assertThat(found.indexOf(2)).isBetween(0L, (long) index);
-                assertThat(found.indexOf(3)).isBetween(0L, (long) index);
+                assertThat(indexOf(found, 2)).isBetween(0L, (long) index);
+                assertThat(indexOf(found, 3)).isBetween(0L, (long) index);
             }
         }
     }
@@ -75,14 +86,14 @@ class PeerIndexFileTest {
         disk.damage(FILE, 0, new byte[512]);
 
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isZero();
+            assertThat(indexOf(file, 2)).isZero();
             file.write(2, 60);
             file.write(3, 80);
             file.write(4, 90);
 
-            assertThat(file.indexOf(2)).isEqualTo(60);
-            assertThat(file.indexOf(3)).isEqualTo(80);
-            assertThat(file.indexOf(4)).isEqualTo(90);
+            assertThat(indexOf(file, 2)).isEqualTo(60);
+            assertThat(indexOf(file, 3)).isEqualTo(80);
+            assertThat(indexOf(file, 4)).isEqualTo(90);
         }
     }
 
@@ -105,13 +116,13 @@ class PeerIndexFileTest {
         disk.damage(FILE, 520, new byte[] {9});
 
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(3)).isZero();
-            assertThat(file.damagedPath()).isEqualTo(FILE);
+            assertThat(indexOf(file, 3)).isZero();
+            assertThat(damagedPath(file)).isEqualTo(FILE);
             file.write(3, 30);
         }
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isEqualTo(10);
-            assertThat(file.indexOf(3)).isEqualTo(30);
+            assertThat(indexOf(file, 2)).isEqualTo(10);
+            assertThat(indexOf(file, 3)).isEqualTo(30);
         }
     }
 
@@ -123,12 +134,12 @@ class PeerIndexFileTest {
         disk.wearOut(FILE, 0);
 
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isZero();
-            assertThat(file.damagedPath()).isEqualTo(FILE);
+            assertThat(indexOf(file, 2)).isZero();
+            assertThat(damagedPath(file)).isEqualTo(FILE);
             file.write(2, 20);
         }
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isEqualTo(20);
+            assertThat(indexOf(file, 2)).isEqualTo(20);
         }
     }
 
@@ -137,12 +148,12 @@ class PeerIndexFileTest {
     void shouldOpenWithoutTheFileWhenTheDiskIsFull() throws IOException {
         disk.leaveRoom(0);
         try (PeerIndexFile file = open(disk)) {
-            assertThat(file.indexOf(2)).isZero();
+            assertThat(indexOf(file, 2)).isZero();
             assertThatThrownBy(() -> file.write(2, 10)).isInstanceOf(DiskFullException.class);
 
             disk.leaveRoom(Long.MAX_VALUE);
             file.write(2, 20);
-            assertThat(file.indexOf(2)).isEqualTo(20);
+            assertThat(indexOf(file, 2)).isEqualTo(20);
         }
     }
 

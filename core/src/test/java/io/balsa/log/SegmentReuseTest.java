@@ -38,7 +38,7 @@ class SegmentReuseTest {
 
     private final SimDisk disk = new SimDisk();
 
-    private static void prepareAll(final LogStore log) {
+    private static void prepareAll(final SegmentedLog log) {
         int steps = 0;
         while (log.prepare()) {
             assertThat(++steps).as("prepare completes").isLessThan(1000);
@@ -392,7 +392,7 @@ class SegmentReuseTest {
 
             assertThat(directory.repairLog(NewestSnapshot.NONE).lastIndex()).isEqualTo(46);
 
-            assertThat(directory.mustCatchUpTo()).isEqualTo(49);
+            assertThat(directory.state().mustCatchUpTo()).isEqualTo(49);
             try (SegmentedLog log = directory.openLog()) {
                 append(log, 20, 3, 900);
             }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.StatusProbe;
 import io.balsa.log.CatchUpMark;
-import io.balsa.log.PeerIndexFile;
+import io.balsa.log.ReplicaState;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Background;
@@ -85,9 +85,10 @@ class FollowerQueryTest {
             final int leaderId = leaderOf(cluster);
             final int emptiedId = 1 + leaderId % 5;
             final int stoppedId = 1 + emptiedId % 5;
-            final PeerIndexFile memory =
-                    cluster.node(leaderId).parts().recovery().peerIndexes();
-            Spin.until(() -> cluster.doWork() >= 0 && memory.indexOf(emptiedId) > 0);
+            final ReplicaState memory =
+                    cluster.node(leaderId).parts().recovery().state();
+            Spin.until(
+                    () -> cluster.doWork() >= 0 && memory.readPeers(file -> {}).getOrDefault(emptiedId, 0L) > 0);
             cluster.stop(stoppedId);
             cluster.stop(emptiedId);
             final Path emptied = directory.resolve("node-" + emptiedId);

@@ -46,8 +46,8 @@ class LogCompactionTest {
                 return client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS;
             });
             final long received = node.appliedIndex() + 1_000;
-            try (SnapshotWriter writer =
-                    store.newWriter(store.nextHead(received, 1, parts.raft().membership()))) {
+            try (SnapshotWriter writer = SnapshotWriter.create(
+                    store, store.nextHead(received, 1, parts.raft().membership()))) {
                 writer.publish();
             }
 
@@ -140,8 +140,10 @@ class LogCompactionTest {
             final SnapshotFile installed = Objects.requireNonNull(store.latest());
             Spin.until(
                     () -> node.host().dutyCycle().doWork() >= 0 && parts.apply().isAwaitingRestore());
-            try (SnapshotWriter writer = store.newWriter(store.nextHead(
-                    installed.head().index() + NUMBERS, 1, parts.raft().membership()))) {
+            try (SnapshotWriter writer = SnapshotWriter.create(
+                    store,
+                    store.nextHead(
+                            installed.head().index() + NUMBERS, 1, parts.raft().membership()))) {
                 writer.publish();
             }
             assertThat(installed.path()).doesNotExist();

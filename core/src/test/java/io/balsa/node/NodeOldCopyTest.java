@@ -141,7 +141,15 @@ class NodeOldCopyTest {
     void shouldVoteAfterACrashAsSoonAsItsVoteIsNeeded() {
         try (LocalCluster cluster = clusterOfOneAndAnother()) {
             change(cluster, Operation.ADD_VOTER);
-            run(cluster, () -> cluster.node(1).parts().recovery().peerIndexes().indexOf(2) > 0);
+            run(
+                    cluster,
+                    () -> cluster.node(1)
+                                    .parts()
+                                    .recovery()
+                                    .state()
+                                    .readPeers(file -> {})
+                                    .getOrDefault(2, 0L)
+                            > 0);
             change(cluster, Operation.REMOVE);
             cluster.stop(2);
             IoUtil.delete(directoryOf(2).toFile(), false);

@@ -41,9 +41,9 @@ class NodeRecoveryTest {
                 first.log().append(index, 1, EntryType.NO_OP, EMPTY, 0, 0);
             }
             first.log().force();
-            first.noteMembership(notedIndex, notedTerm);
+            first.state().writeMembership(notedIndex, notedTerm);
             if (lostIndex > 0) {
-                first.noteLoss(lostIndex);
+                first.state().writeLoss(lostIndex);
             }
         }
 
@@ -66,8 +66,8 @@ class NodeRecoveryTest {
                 first.log().append(index, 1, EntryType.COMMAND, payload, 0, payload.capacity());
             }
             first.log().force();
-            try (SnapshotWriter writer =
-                    first.snapshots().newWriter(first.snapshots().nextHead(snapshotIndex, 2, Membership.ofVoters(1)))) {
+            try (SnapshotWriter writer = SnapshotWriter.create(
+                    first.snapshots(), first.snapshots().nextHead(snapshotIndex, 2, Membership.ofVoters(1)))) {
                 writer.publish();
             }
         }

@@ -267,7 +267,7 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Returns the limit for responses in the entry of a session, 0 for none. */
     int responseLimitIn(final long sessionId) {
-        final LogCursor cursor = leader().log().newCursor();
+        final LogCursor cursor = leader().log().files().newCursor();
         cursor.seek(sessionId);
         assertThat(cursor.next(sessionId)).isTrue();
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -45,7 +45,7 @@ final class SnapshotFixture {
 
     /** Writes and publishes a snapshot. The written pieces do not have the length of a chunk. */
     static SnapshotFile write(final SnapshotStore store, final long index, final byte[] state) throws IOException {
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(index, TERM, MEMBERSHIP))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(index, TERM, MEMBERSHIP))) {
             final UnsafeBuffer buffer = new UnsafeBuffer(state);
             for (int from = 0; from < state.length; from += 1000) {
                 writer.write(buffer, from, Math.min(1000, state.length - from));
@@ -114,7 +114,7 @@ final class SnapshotFixture {
      */
     static boolean receive(final SnapshotStore store, final SnapshotId id, final byte[][] parts, final int untilPart) {
         try {
-            final SnapshotReceiver taken = store.newReceiver();
+            final SnapshotReceiver taken = new SnapshotReceiver(store);
             if (taken.begin(id) == Begun.NOT_NEWER) {
                 return true;
             }

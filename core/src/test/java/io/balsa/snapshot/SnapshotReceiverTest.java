@@ -48,7 +48,7 @@ class SnapshotReceiverTest {
     private final SnapshotStore source = open(sourceDisk, SnapshotFixture.OWNER);
     private final SimDisk targetDisk = SnapshotFixture.emptyDisk();
     private final SnapshotStore target = open(targetDisk, OTHER);
-    private final SnapshotReceiver receiver = target.newReceiver();
+    private final SnapshotReceiver receiver = new SnapshotReceiver(target);
     private final SnapshotFile file = write(INDEX);
     private final byte[][] parts = partsOf(source, file);
 
@@ -192,7 +192,7 @@ class SnapshotReceiverTest {
     void shouldContinueAfterTheLastValidPartWhenTheNodeRestarts() throws IOException {
         for (int until = 1; until < PARTS; until++) {
             final SimDisk disk = SnapshotFixture.emptyDisk();
-            final SnapshotReceiver before = open(disk, OTHER).newReceiver();
+            final SnapshotReceiver before = new SnapshotReceiver(open(disk, OTHER));
             before.begin(file.id());
             for (int number = 0; number < until; number++) {
                 before.onPart(file.id(), number, new UnsafeBuffer(parts[number]), 0, parts[number].length);
@@ -200,7 +200,7 @@ class SnapshotReceiverTest {
             before.close();
 
             final SnapshotStore store = open(disk, OTHER);
-            final SnapshotReceiver after = store.newReceiver();
+            final SnapshotReceiver after = new SnapshotReceiver(store);
             assertThat(after.begin(file.id())).isEqualTo(Begun.RESUMED);
             assertThat(after.wantedPart()).isEqualTo(until);
             for (int number = until; number < PARTS; number++) {
@@ -355,7 +355,7 @@ class SnapshotReceiverTest {
         Seeds.forEach(SnapshotReceiverTest.class, 30, seed -> {
             final Random random = new Random(seed);
             final SnapshotStore store = open(SnapshotFixture.emptyDisk(), OTHER);
-            final SnapshotReceiver lossy = store.newReceiver();
+            final SnapshotReceiver lossy = new SnapshotReceiver(store);
             final SnapshotSender sender = new SnapshotSender(source, TimeUnit.MILLISECONDS.toNanos(5));
             final PartRequests requests = new PartRequests(1 + random.nextInt(4), 20);
             final List<Integer> numbers = new ArrayList<>();

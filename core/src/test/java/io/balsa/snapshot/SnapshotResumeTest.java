@@ -55,7 +55,7 @@ class SnapshotResumeTest {
         final SnapshotStore store = open(SnapshotFixture.emptyDisk(), OTHER);
         final int[] partsReceived = {0, 1, 3, 0, 2, 1};
         final SnapshotId[] begun = new SnapshotId[partsReceived.length];
-        try (SnapshotReceiver receiver = store.newReceiver()) {
+        try (SnapshotReceiver receiver = new SnapshotReceiver(store)) {
             for (int i = 0; i < begun.length; i++) {
                 final SnapshotFile file = SnapshotFixture.write(source, 50 + i, state(50 + i, LENGTH));
                 final byte[][] parts = partsOf(source, file);

@@ -141,7 +141,8 @@ class SnapshotRoomTest {
         write(store, 9, state(9, LENGTH));
         store.keepOnlyNewest();
 
-        store.discardAfter(8);
+        store.hideAfter(8);
+        store.deleteHidden();
 
         assertThat(store.latest()).isNull();
         assertThat(store.neededAfter()).isZero();

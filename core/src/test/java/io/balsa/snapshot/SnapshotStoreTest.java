@@ -86,7 +86,7 @@ class SnapshotStoreTest {
             final SimDisk fresh = new SimDisk();
             final SnapshotStore store = open(fresh);
             final SnapshotHead head = store.nextHead(Long.MAX_VALUE, 9, membership);
-            try (SnapshotWriter writer = store.newWriter(head)) {
+            try (SnapshotWriter writer = SnapshotWriter.create(store, head)) {
                 writer.publish();
             }
 
@@ -113,7 +113,7 @@ class SnapshotStoreTest {
     void shouldKeepTheOldSnapshotsWhenAnotherCouldNotBePublished() throws IOException {
         final SnapshotStore store = open(disk);
         final SnapshotFile first = write(store, 1, state(1, 10));
-        final SnapshotWriter unlucky = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP));
+        final SnapshotWriter unlucky = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP));
         // The operations are: write the last sector, sync it, rename the file, and sync the directory. The last one
         // fails.
         disk.failOperationAfter(4);
@@ -134,7 +134,7 @@ class SnapshotStoreTest {
         final SnapshotStore store = open(disk);
         write(store, 1, state(1, 10));
         write(store, 2, state(2, 10));
-        final SnapshotWriter third = store.newWriter(store.nextHead(3, TERM, MEMBERSHIP));
+        final SnapshotWriter third = SnapshotWriter.create(store, store.nextHead(3, TERM, MEMBERSHIP));
         // The operations are: write the last sector, sync it, rename the file, sync the directory, rename the oldest
         // file, and delete it.
         // The last one fails.
@@ -183,7 +183,7 @@ class SnapshotStoreTest {
     void shouldDeleteTheFileWhenAWriterIsClosedEarly() throws IOException {
         final SnapshotStore store = open(disk);
         final SnapshotFile old = write(store, 1, state(1, 10));
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP))) {
             writer.write(new UnsafeBuffer(new byte[10_000]), 0, 10_000);
             assertThat(names()).hasSize(2);
         }
@@ -196,7 +196,7 @@ class SnapshotStoreTest {
     @Test
     void shouldStartAgainWhenTheDiskDidNotDeleteAnUnfinishedFile() throws IOException {
         final SnapshotStore store = open(disk);
-        final SnapshotWriter unlucky = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP));
+        final SnapshotWriter unlucky = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP));
         disk.failWriteTo(".unfinished");
         assertThatThrownBy(unlucky::publish).hasMessageContaining("write failed");
         assertThatThrownBy(unlucky::close).hasMessageContaining("delete failed");
@@ -212,21 +212,21 @@ class SnapshotStoreTest {
     void shouldDiscardASnapshotWhenANewerOneWasPublished() throws IOException {
         final SnapshotStore store = open(disk);
         final SnapshotFile newer;
-        try (SnapshotWriter late = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP))) {
+        try (SnapshotWriter late = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP))) {
             newer = write(store, 9, state(9, 10));
             assertThat(late.publish()).isEqualTo(newer);
         }
 
         assertThat(names()).containsExactly(name(9));
         assertThat(store.latest()).isEqualTo(newer);
-        assertThatThrownBy(() -> store.newWriter(store.nextHead(9, TERM, MEMBERSHIP)))
+        assertThatThrownBy(() -> SnapshotWriter.create(store, store.nextHead(9, TERM, MEMBERSHIP)))
                 .hasMessageContaining("index=9, newest=");
     }
 
     @Test
     void shouldRejectCallsAfterAWriterHasFinished() throws IOException {
         final SnapshotStore store = open(disk);
-        final SnapshotWriter writer = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP));
+        final SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP));
         writer.publish();
 
         assertThatThrownBy(() -> writer.write(new UnsafeBuffer(new byte[1]), 0, 1))
@@ -425,7 +425,7 @@ class SnapshotStoreTest {
     void shouldAllocateNoMemoryPerChunk() throws Exception {
         final UnsafeBuffer piece = new UnsafeBuffer(ByteBuffer.allocateDirect(3_000));
         final SnapshotStore store = open(new HoleDisk());
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(2, TERM, MEMBERSHIP))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(2, TERM, MEMBERSHIP))) {
             assertThat(Allocation.leastBytesPerRound(() -> {
                         for (int i = 0; i < 20_000; i++) {
                             writer.write(piece, 0, piece.capacity());

@@ -74,16 +74,16 @@ class ExhaustedMemoryTest {
         assertThat(StateMemory.limitBytes()).isEqualTo(2 << 20);
         final SnapshotStore store = storeOf(1);
         final SnapshotFile snapshot;
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(1, 1, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(1, 1, Membership.ofVoters(1)))) {
             snapshot = writer.publish();
         }
-        final SnapshotReceiver receiver = storeOf(2).newReceiver();
+        final SnapshotReceiver receiver = new SnapshotReceiver(storeOf(2));
         receiver.begin(snapshot.id());
         final UnsafeBuffer head = new UnsafeBuffer(new byte[512]);
         try (SnapshotReader reader = store.newReader(snapshot)) {
             head.putBytes(0, reader.part(0), 0, head.capacity());
         }
-        final SnapshotReceiver witness = storeOf(3).newReceiver();
+        final SnapshotReceiver witness = new SnapshotReceiver(storeOf(3));
         witness.begin(snapshot.id());
         witness.onPart(snapshot.id(), 0, head, 0, head.capacity());
         final SnapshotSender sender = new SnapshotSender(store, 1_000_000);
@@ -103,7 +103,8 @@ class ExhaustedMemoryTest {
         }
         try {
             System.out.println("sent=" + sender.onRequest(2, snapshot.id(), 0, 1));
-            store.newWriter(store.nextHead(2, 1, Membership.ofVoters(1))).close();
+            SnapshotWriter.create(store, store.nextHead(2, 1, Membership.ofVoters(1)))
+                    .close();
         } catch (final IOException e) {
             System.out.println("own: " + e.getMessage());
         }

@@ -84,7 +84,7 @@ public class KvSnapshotBenchmark {
     @Benchmark
     public SnapshotFile writeToDisk() throws IOException {
         index++;
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(index, 1, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(index, 1, Membership.ofVoters(1)))) {
             write(writer);
             return writer.publish();
         }

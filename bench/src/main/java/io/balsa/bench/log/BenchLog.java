@@ -3,8 +3,8 @@ package io.balsa.bench.log;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.FileDisk;
 import io.balsa.log.DataDirectory;
-import io.balsa.log.HardStateFile;
 import io.balsa.log.LogConfig;
+import io.balsa.log.ReplicaState;
 import io.balsa.log.SegmentedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -88,8 +88,8 @@ public final class BenchLog implements AutoCloseable {
     }
 
     /** Opens the hard state file in the log's temporary directory. The caller must close it. */
-    public HardStateFile openHardState() {
-        return directory.openHardState();
+    public ReplicaState state() {
+        return directory.state();
     }
 
     /** Closes the log, but keeps its files. {@link #openLog} can open them again, and {@link #close} deletes them. */

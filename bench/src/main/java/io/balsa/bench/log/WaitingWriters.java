@@ -1,6 +1,5 @@
 package io.balsa.bench.log;
 
-import io.balsa.log.HardStateFile;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.log.SegmentAgent;
 import io.balsa.log.SyncPolicy;
@@ -21,7 +20,6 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 final class WaitingWriters implements AutoCloseable {
     private final BenchLog bench;
-    private final HardStateFile hardState;
     private final LogSyncAgent agent;
     private final SegmentAgent segments;
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -47,9 +45,8 @@ final class WaitingWriters implements AutoCloseable {
         this.bench = bench;
         endsNs = new long[mostSyncs];
         lastIndexes = new long[mostSyncs];
-        hardState = bench.openHardState();
         agent = new LogSyncAgent(
-                bench.log(), hardState, SyncPolicy.EVERY_BATCH, SystemNanoClock.INSTANCE, this::onSynced);
+                bench.log(), bench.state(), SyncPolicy.EVERY_BATCH, SystemNanoClock.INSTANCE, this::onSynced);
         segments = new SegmentAgent(bench.log(), SystemNanoClock.INSTANCE);
         start(agent, agent.idleStrategy());
         start(segments, segments.idleStrategy());
@@ -146,6 +143,5 @@ final class WaitingWriters implements AutoCloseable {
     @Override
     public void close() {
         runners.forEach(AgentRunner::close);
-        hardState.close();
     }
 }

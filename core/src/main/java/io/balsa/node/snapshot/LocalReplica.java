@@ -3,7 +3,7 @@ package io.balsa.node.snapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogOrigin;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.QueuedLog;
 import io.balsa.snapshot.SnapshotStore;
 
 /**
@@ -16,4 +16,4 @@ import io.balsa.snapshot.SnapshotStore;
  * @param store contains the snapshot files
  * @param apply owns the state
  */
-public record LocalReplica(Raft raft, SegmentedLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}
+public record LocalReplica(Raft raft, QueuedLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}

@@ -137,7 +137,7 @@ public final class SnapshotAgent implements Agent {
             // A snapshot that is at least as new arrived from another node meanwhile, so do not write this one.
             end(underWay, newest, null);
         } else {
-            writer = store.newWriter(underWay.head());
+            writer = SnapshotWriter.create(store, underWay.head());
         }
     }
 

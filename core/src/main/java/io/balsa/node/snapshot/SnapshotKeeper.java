@@ -9,7 +9,7 @@ import io.balsa.consensus.progress.ProgressState;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogOrigin;
-import io.balsa.log.LogStore;
+import io.balsa.log.QueuedLog;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
@@ -46,7 +46,7 @@ final class SnapshotKeeper {
     enum Installation {
         /** The snapshot was installed, or it is not needed because the log is already newer. */
         DONE,
-        /** The previous snapshot is still being loaded; try again later. */
+        /** The previous snapshot is still being loaded, or the log waits for a sync; try again later. */
         LATER,
         /**
          * The snapshot was not installed, for example because the disk has no space for an empty log or the file cannot be read now. A later
@@ -77,7 +77,7 @@ final class SnapshotKeeper {
 
     private final int nodeId;
     private final Raft raft;
-    private final LogStore log;
+    private final QueuedLog log;
     private final LogOrigin origin;
     private final SnapshotStore store;
     private final ApplyAgent apply;
@@ -205,7 +205,7 @@ final class SnapshotKeeper {
     private void clearLog() {
         // If the log is full, keep an old file for its next segment. If that file were deleted, another program might
         // take its space.
-        log.reuseFiles(isFull());
+        log.files().reuseFiles(isFull());
         compact();
         if (older.isBusy() || --clearTicks > 0) {
             return;
@@ -220,7 +220,7 @@ final class SnapshotKeeper {
     private void endClearing() {
         clearTicks = 0;
         isSnapshotOwed = false;
-        log.reuseFiles(true);
+        log.files().reuseFiles(true);
     }
 
     private void shortenLog() {
@@ -262,7 +262,7 @@ final class SnapshotKeeper {
         final long appliedIndex = apply.appliedIndex();
         if (appliedIndex >= nextLookIndex) {
             nextLookIndex = appliedIndex + LOOK_ENTRIES;
-            if (log.firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1) {
+            if (log.files().firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1) {
                 nextIndex = Math.min(nextIndex, appliedIndex);
             }
         }
@@ -334,7 +334,7 @@ final class SnapshotKeeper {
         final long tailBytes = Math.min(mostLogBytes, space.logBytes());
         final long firstToKeep = isFull || clearTicks > 0
                 ? firstNeeded
-                : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
+                : Math.max(firstNeeded - tailEntries, log.files().firstIndexWithin(tailBytes, firstNeeded));
         final long firstIndex = log.compactPrefix(firstToKeep);
         raft.onCompacted(firstIndex - 1);
     }
@@ -369,6 +369,9 @@ final class SnapshotKeeper {
         }
         final long snapshotOrigin = origin.awaitedNumber();
         final boolean inLog = raft.holdsSnapshot(index, term, snapshotOrigin);
+        if (inLog ? log.isBehind() : !log.isIdle()) {
+            return Installation.LATER;
+        }
         if (!inLog && !log.canReset()) {
             // Installing the snapshot needs a new segment for an empty log. There is no space for that segment, so the
             // installation would stop the node. Refuse for now, and delete old entries and older snapshots to free
@@ -390,9 +393,15 @@ final class SnapshotKeeper {
         } catch (final StorageException e) {
             return refuse(index, String.valueOf(e.getMessage()));
         }
+        if (!inLog && !log.tryReset(index, term)) {
+            snapshot.close();
+            return Installation.LATER;
+        }
         raft.installSnapshot(index, term, snapshotOrigin, file.head().membership());
         if (!inLog) {
-            log.reset(index, term);
+            // Acknowledge only after the reset. While the old log is on disk, a starting node returns to it if the
+            // snapshot is damaged or has another origin.
+            log.requestSync(raft.holdMessages());
             origin.onLogReplaced(index);
         }
         loader.offer(snapshot);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -78,6 +79,7 @@ final class SnapshotTransfer implements Agent {
     private final int answerTicks;
     private final PartRequests requests;
     private final AtomicBoolean lacksRoom = new AtomicBoolean();
+    private BooleanSupplier isOriginStored = () -> true;
     private long tickNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
@@ -125,8 +127,13 @@ final class SnapshotTransfer implements Agent {
         this.out = out;
         this.wakeup = wakeup;
         sender = new SnapshotSender(store, TICK_NS);
-        receiver = store.newReceiver();
+        receiver = new SnapshotReceiver(store);
         tickNs = clock.nanoTime();
+    }
+
+    /** Makes each offer wait until its origin is durable. After a crash, the node could otherwise not tell whose snapshot it has. */
+    void receiveOnlyIf(final BooleanSupplier isStored) {
+        isOriginStored = isStored;
     }
 
     @Override
@@ -168,7 +175,7 @@ final class SnapshotTransfer implements Agent {
      * Returns whether the agent has work that depends on time. For example, the bandwidth limit delays a part, or a request may time out.
      */
     boolean isUnderWay() {
-        return wanted != null || owedEnd != null || !sender.isIdle();
+        return wanted != null || owedEnd != null || !sender.isIdle() || !in.isEmpty();
     }
 
     /** Returns and clears a flag that is set when the disk has no space for an incoming snapshot. Any thread may call this. */
@@ -192,6 +199,9 @@ final class SnapshotTransfer implements Agent {
             final int length) {
         switch (kind) {
             case RECEIVE -> {
+                if (!isOriginStored.getAsBoolean()) {
+                    return false;
+                }
                 receiver.offeredAt(count);
                 onOffer(from, id, number);
             }

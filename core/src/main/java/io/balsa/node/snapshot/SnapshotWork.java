@@ -46,7 +46,7 @@ public final class SnapshotWork {
             final EgressRing egress,
             final SnapshotChannel channel) {
         origin = replica.origin();
-        final SegmentedLog log = replica.log();
+        final SegmentedLog log = replica.log().files();
         final SnapshotStore store = replica.store();
         final ApplyAgent apply = replica.apply();
         final Runnable wakeConsensus = channel.wakeConsensus;
@@ -58,7 +58,11 @@ public final class SnapshotWork {
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
         final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
         final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
-        origin.beforeOtherLog(() -> store.discardAfter(stateIndex.getAsLong()));
+        origin.beforeOtherLog(() -> {
+            store.hideAfter(stateIndex.getAsLong());
+            replica.log().inOrder(store::deleteHidden);
+        });
+        transfer.receiveOnlyIf(origin::isStored);
         final SnapshotSpace space =
                 new SnapshotSpace(store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
         if (policy.everyEntries() > 0) {

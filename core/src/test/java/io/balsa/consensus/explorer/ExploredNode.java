@@ -21,15 +21,25 @@ import org.jspecify.annotations.Nullable;
 /** A core with its disk. It consists only of arrays and numbers, so that {@link ObjectGraph} can copy it. */
 final class ExploredNode extends MessagingOutput implements Receiver {
     /**
-     * A pending write of the hard state or of the log, which are separate files.
+     * A pending write of the hard state, of a mark or of the log, which are separate files.
      *
-     * @param log null for the hard state; never changed
+     * @param index the index of a mark
+     * @param log null for the other files; never changed
      */
     private record Write(
+            File file,
             long sequence,
             long term,
             int votedFor,
+            long index,
             @Nullable SimulatedLog log) {}
+
+    private enum File {
+        HARD_STATE,
+        LOG,
+        LOSS_MARK,
+        MEMBERSHIP_MARK
+    }
 
     private static final Write[] NO_WRITES = {};
     private static final Message[] NO_MESSAGES = {};
@@ -43,6 +53,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     private long durableTerm;
     private int durableVote;
     private long lostIndex;
+    private long membershipIndex;
+    private long membershipTerm;
     private boolean hasLostDisk;
     private boolean usesOrigins;
     private Membership committedUnder;
@@ -112,11 +124,17 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     void persist() {
         final Write write = writes[0];
         writes = Arrays.copyOfRange(writes, 1, writes.length);
-        if (write.log == null) {
-            durableTerm = write.term;
-            durableVote = write.votedFor;
-        } else {
-            durableLog = write.log;
+        switch (write.file) {
+            case HARD_STATE -> {
+                durableTerm = write.term;
+                durableVote = write.votedFor;
+            }
+            case LOG -> durableLog = write.log;
+            case LOSS_MARK -> lostIndex = write.index;
+            case MEMBERSHIP_MARK -> {
+                membershipIndex = write.index;
+                membershipTerm = write.term;
+            }
         }
         raft.onPersisted(write.sequence);
     }
@@ -145,6 +163,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         durableTerm = 0;
         durableVote = 0;
         hasLostDisk = true;
+        membershipIndex = 0;
         crash(false);
         raft.onRecalled(1);
     }
@@ -200,7 +219,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     private Raft recover() {
         final RecoveredState recoveredState =
                 RecoveredState.of(firstMembership, durableTerm, durableVote, log.termTable());
-        final Raft recovered = new Raft(config, recoveredState.votingFrom(lostIndex));
+        final Raft recovered = new Raft(
+                config, recoveredState.votingFrom(lostIndex).withMembershipMark(membershipIndex, membershipTerm));
         tellMembershipEntries(recovered, 1);
         return recovered;
     }
@@ -215,17 +235,15 @@ final class ExploredNode extends MessagingOutput implements Receiver {
             if (raft.commitIndex() > commitIndex) {
                 committedUnder = raft.membership();
             }
+            // Apply first, so that a membership that is offered too early finds no mark.
+            told |= apply();
             while (!syncs && hasWrites()) {
                 persist();
                 told = true;
             }
-            told |= apply();
         } while (told);
         if (usesOrigins && !origin().equals(raft.origins().of(id()))) {
             raft.origins().onOwn(origin());
-        }
-        if (raft.status().mayVote()) {
-            lostIndex = 0;
         }
     }
 
@@ -287,6 +305,11 @@ final class ExploredNode extends MessagingOutput implements Receiver {
             appliedIndex++;
             final long value = log.valueAt(appliedIndex);
             if (Changes.isChange(value)) {
+                Violation.unless(
+                        membershipIndex >= appliedIndex,
+                        "marks: node %d applies the membership at index %d, and would forget it in a crash",
+                        id(),
+                        appliedIndex);
                 raft.applyMembership(appliedIndex, changed(raft.membership(), Changes.changeOf(value)));
             }
             applied = true;
@@ -318,6 +341,12 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     @Override
     protected boolean send(final Message message) {
+        Violation.unless(
+                raft.status().mayVote() == (lostIndex == 0),
+                "marks: node %d sends %s, but its durable loss mark is %d",
+                id(),
+                message,
+                lostIndex);
         sent = Arrays.copyOf(sent, sent.length + 1);
         sent[sent.length - 1] =
                 usesOrigins ? new Message.WithOrigin(id(), message.to(), origin(), stamped(message)) : message;
@@ -336,12 +365,19 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     @Override
     public void onHardState(final long sequence, final long term, final int votedFor) {
-        request(new Write(sequence, term, votedFor, null));
+        request(new Write(File.HARD_STATE, sequence, term, votedFor, 0, null));
     }
 
     @Override
-    public void onEntriesLost(final long index) {
-        lostIndex = index;
+    public boolean onLossMark(final long sequence, final long index) {
+        request(new Write(File.LOSS_MARK, sequence, 0, 0, index, null));
+        return true;
+    }
+
+    @Override
+    public boolean onMembershipMark(final long sequence, final long index, final long term) {
+        request(new Write(File.MEMBERSHIP_MARK, sequence, term, 0, index, null));
+        return true;
     }
 
     @Override
@@ -356,7 +392,7 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     @Override
     public void onAppend(final long sequence, final long firstIndex, final long lastIndex) {
-        request(new Write(sequence, 0, 0, log.copy()));
+        request(new Write(File.LOG, sequence, 0, 0, 0, log.copy()));
     }
 
     @Override

@@ -33,6 +33,8 @@ class MutationTest {
         "emptied-node-campaigns, emptied, 4, log matching",
         "report-before-the-term, report, 7, early report",
         "forbidden-lease-used, mixed, 9, linearizable reads",
+        "membership-before-its-mark, membership, 3, marks",
+        "message-before-the-mark-is-cleared, loss, 12, marks",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 5, early report"
     })

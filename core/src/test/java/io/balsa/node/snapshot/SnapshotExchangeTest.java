@@ -195,7 +195,7 @@ class SnapshotExchangeTest {
 
     private void publish(final long index, final int commandVersion) throws IOException {
         final SnapshotHead head = store.nextHead(index, 3, Membership.ofVoters(1, PEER));
-        try (SnapshotWriter writer = store.newWriter(head.with(0, commandVersion))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, head.with(0, commandVersion))) {
             writer.publish();
         }
     }

@@ -16,7 +16,10 @@ import io.balsa.disk.SimDisk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.LogConfig;
+import io.balsa.log.LogSyncAgent;
+import io.balsa.log.QueuedLog;
 import io.balsa.log.SegmentedLog;
+import io.balsa.log.SyncPolicy;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
@@ -52,6 +55,10 @@ class SnapshotKeeperTest {
             0,
             1,
             RESPONSE_BYTES);
+    private final LogSyncAgent sync =
+            new LogSyncAgent(log, directory.state(), SyncPolicy.EVERY_BATCH, () -> 0, () -> {});
+    private final QueuedLog queued = new QueuedLog(log, sync);
+    private Raft raft;
     private final SnapshotKeeper keeper = newKeeper();
 
     @AfterEach
@@ -85,12 +92,35 @@ class SnapshotKeeperTest {
     @Test
     void shouldAnswerImmediatelyWhenASnapshotIsNotNeededAgain() throws IOException {
         final SnapshotFile received;
-        try (SnapshotWriter file = store.newWriter(store.nextHead(1, 1, MEMBERS))) {
+        try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(1, 1, MEMBERS))) {
             received = file.publish();
         }
         apply.awaitRestore();
 
         assertThat(keeper.install(received)).isEqualTo(SnapshotKeeper.Installation.DONE);
+    }
+
+    @Test
+    void shouldReportASnapshotOnlyWhenTheResetIsDurable() throws IOException {
+        try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(9, 1, MEMBERS))) {
+            file.publish();
+        }
+        assertThat(keeper.install(store.latest()))
+                .as("without a next segment")
+                .isEqualTo(SnapshotKeeper.Installation.LATER);
+        finishSyncs();
+
+        assertThat(keeper.install(store.latest())).isEqualTo(SnapshotKeeper.Installation.DONE);
+
+        assertThat(raft.status().reportableIndex()).isZero();
+        finishSyncs();
+        assertThat(raft.status().reportableIndex()).isEqualTo(9);
+    }
+
+    private void finishSyncs() {
+        while (queued.doWork() + sync.doWork() > 0) {
+            raft.onPersisted(sync.completedSequence());
+        }
     }
 
     private SnapshotKeeper newKeeper() {
@@ -100,10 +130,10 @@ class SnapshotKeeperTest {
         apply.doWork();
         final TermTable terms = new TermTable(0, 0);
         terms.append(1, 1);
-        final Raft raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
+        raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
         return new SnapshotKeeper(
                 new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false),
-                new LocalReplica(raft, log, directory.openOrigin(log, () -> 0), store, apply),
+                new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply),
                 writer,
                 new SnapshotLoader(apply, () -> {}),
                 new OldSnapshots(1, store, () -> {}),

@@ -63,12 +63,12 @@ class SnapshotMemoryTest {
         final SnapshotStore store = store(1);
         final int length = 10 * SnapshotConfig.defaults().chunkLength();
         final SnapshotFile snapshot;
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(1, 1, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(1, 1, Membership.ofVoters(1)))) {
             writer.write(new UnsafeBuffer(new byte[length]), 0, length);
             snapshot = writer.publish();
         }
         final SnapshotStore other = store(2);
-        try (SnapshotReceiver receiver = other.newReceiver();
+        try (SnapshotReceiver receiver = new SnapshotReceiver(other);
                 SnapshotReader reader = store.newReader(snapshot)) {
             receiver.begin(snapshot.id());
             for (int number = 0; number < PARTS; number++) {
@@ -76,7 +76,7 @@ class SnapshotMemoryTest {
             }
         }
         final SnapshotRing ring = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
-        final SnapshotReceiver resumed = other.newReceiver();
+        final SnapshotReceiver resumed = new SnapshotReceiver(other);
         final UnsafeBuffer part =
                 new UnsafeBuffer(new byte[SnapshotConfig.defaults().chunkLength()]);
 

@@ -100,7 +100,8 @@ class SnapshotSpaceTest {
 
     private SnapshotStore storeWithSnapshot() throws IOException {
         final SnapshotStore store = newStore();
-        try (SnapshotWriter writer = store.newWriter(store.nextHead(SNAPSHOT_INDEX, 1, Membership.ofVoters(1)))) {
+        try (SnapshotWriter writer =
+                SnapshotWriter.create(store, store.nextHead(SNAPSHOT_INDEX, 1, Membership.ofVoters(1)))) {
             writer.write(new UnsafeBuffer(new byte[STATE_BYTES]), 0, STATE_BYTES);
             writer.publish();
         }

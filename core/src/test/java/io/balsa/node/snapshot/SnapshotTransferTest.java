@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -75,7 +76,8 @@ class SnapshotTransferTest {
         }
 
         private SnapshotId take(final long index) throws IOException {
-            try (SnapshotWriter writer = store.newWriter(store.nextHead(index, 3, Membership.ofVoters(1, 2, 3)))) {
+            try (SnapshotWriter writer =
+                    SnapshotWriter.create(store, store.nextHead(index, 3, Membership.ofVoters(1, 2, 3)))) {
                 writer.write(new UnsafeBuffer(new byte[STATE_LENGTH]), 0, STATE_LENGTH);
                 return writer.publish().id();
             }
@@ -134,6 +136,20 @@ class SnapshotTransferTest {
         for (int id = 1; id <= 3; id++) {
             peers.add(new Peer(id, prefersFollowers));
         }
+    }
+
+    @Test
+    void shouldNotReceiveBeforeTheOriginIsDurable() throws IOException {
+        final AtomicBoolean isStored = new AtomicBoolean();
+        peer(3).transfer.receiveOnlyIf(isStored::get);
+        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
+
+        peer(3).work();
+        assertThat(peer(1).in.isEmpty()).as("no request for parts").isTrue();
+
+        isStored.set(true);
+        peer(3).work();
+        assertThat(peer(1).in.isEmpty()).isFalse();
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.balsa.log.DataDirectory;
 import io.balsa.log.DirectoryInspector;
 import io.balsa.log.LogConfig;
 import io.balsa.log.LogRepair;
-import io.balsa.log.PeerIndexFile;
 import io.balsa.log.SegmentedLog;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -57,9 +56,8 @@ public final class OfflineDirectory {
 
     /** Returns whether the files say that a member had the log beyond an index; changes nothing. */
     public boolean remembers(final int peerId, final long index) {
-        try (DataDirectory directory = open(copy());
-                PeerIndexFile peers = directory.openPeerIndexes()) {
-            return peers.indexOf(peerId) > index;
+        try (DataDirectory directory = open(copy())) {
+            return directory.state().readPeers(file -> {}).getOrDefault(peerId, 0L) > index;
         } catch (final StorageException damaged) {
             return false;
         }

@@ -12,7 +12,6 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.DiskTrouble;
 import io.balsa.simulation.fault.Effect;
 import io.balsa.simulation.fault.FaultKind;
-import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.safety.NodeWatch;
 import io.balsa.simulation.service.AlarmMachine;
 import io.balsa.simulation.service.BulkyMachine;
@@ -161,15 +160,6 @@ public final class SimMachine implements RegisterMachine.Listener {
     /** Returns true with the given probability. */
     boolean happens(final double probability) {
         return random.happens(probability);
-    }
-
-    boolean seesWhatArrived() {
-        return !cluster.network().isTcp();
-    }
-
-    /** Returns the messages that the running node has not handled yet. */
-    Iterable<SimMessage> arrived() {
-        return cluster.network().arrivedAt(nodeId);
     }
 
     /** Makes everything on this machine slower by a factor. */

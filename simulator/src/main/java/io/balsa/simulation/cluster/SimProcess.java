@@ -171,9 +171,7 @@ final class SimProcess {
             return;
         }
         final SteppedNode running = Objects.requireNonNull(node);
-        if (syncThread.holdsUp(running)) {
-            return;
-        }
+        final long syncsBefore = machine.disk().syncCount();
         machine.onCycle();
         int cycles = 1;
         while (running.doConsensusWork() > 0
@@ -188,6 +186,7 @@ final class SimProcess {
         if (ended) {
             return;
         }
+        SyncThread.requireNoSync(machine.nodeId(), machine.disk(), syncsBefore);
         busyUntilNs = scheduler.nowNs() + machine.slowed(STEP_NS) + spentNs;
         if (cycles == MOST_CYCLES || spentNs > 0) {
             wakeUp();
@@ -237,7 +236,7 @@ final class SimProcess {
 
     private void workOnSnapshots() {
         snapshotPlanned = false;
-        if (ended || paused) {
+        if (ended || paused || syncThread.holdsSegments()) {
             return;
         }
         try {

@@ -1,15 +1,12 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.consensus.Role;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.LogWatch;
-import io.balsa.network.PeerMessage;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.Effect;
-import io.balsa.simulation.network.SimMessage;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -24,19 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>In the whole cluster, only one sync at a time can be open in this way. Other syncs happen completely at the end of their time.
- *   <li>A real node would sometimes wait for a lock that the sync holds. Here, a lock does not stop the thread that holds it, so such cases
- *       must be known in advance: {@link #holdsUp}. With sockets between nodes this is not possible, so all syncs then happen at the end of
- *       their time.
+ *   <li>The segment agent of a real node would sometimes wait for a lock that the sync holds. Here, a lock does not stop the thread that
+ *       holds it, so such cases must be known in advance: {@link #holdsSegments}. The duty cycle needs none of these locks.
  * </ul>
  *
  * <p>Threading: one thread.
  */
-final class SyncThread {
+public final class SyncThread {
     /** Fraction of the possible syncs that are open. */
     private static final double OPEN_SHARE = 0.5;
 
     private static final long RETRY_NS = 1_000_000L;
-    private static final String HARD_STATE = "hard-state";
     private static final String SEGMENT = ".log";
 
     private final SimScheduler scheduler;
@@ -44,7 +39,6 @@ final class SyncThread {
     private final SimProcess process;
     private final Runnable sync = this::sync;
     private final Consumer<Path> passTime = this::passTime;
-    private final AppendRequestDecoder append = new AppendRequestDecoder();
     /** End of the planned or open sync, unless a slow disk becomes fast before. */
     private long endNs;
     /** After a slow sync, the next one begins no earlier. Otherwise a busy node could keep the other slow disks waiting forever. */
@@ -53,7 +47,7 @@ final class SyncThread {
     private boolean isPlanned;
     private boolean isOpen;
     private boolean takesTime;
-    private boolean holdsLog;
+    private boolean holdsSegments;
     private @Nullable SimViolation violation;
     private @Nullable Runnable afterwards;
 
@@ -63,12 +57,21 @@ final class SyncThread {
         this.process = process;
     }
 
+    /** Checks that a duty cycle has left all syncs to other threads. */
+    public static void requireNoSync(final int nodeId, final SimDisk disk, final long syncsBefore) {
+        SimViolation.require(
+                disk.syncCount() == syncsBefore,
+                "the duty cycle never syncs",
+                "node=%d syncs in its duty cycle: file=%s",
+                nodeId,
+                disk.lastSynced());
+    }
+
     /** Called if there may be something to sync. */
     void wakeUp() {
         if (!isPlanned) {
             isPlanned = true;
-            takesTime = machine.seesWhatArrived()
-                    && (machine.hasSlowDisk() || (!scheduler.isPassing() && machine.happens(OPEN_SHARE)));
+            takesTime = machine.hasSlowDisk() || (!scheduler.isPassing() && machine.happens(OPEN_SHARE));
             endNs = takesTime ? Math.max(scheduler.nowNs(), nextTurnNs) : scheduler.nowNs() + machine.syncNs();
             scheduler.after(stepNs(), sync);
         }
@@ -94,35 +97,9 @@ final class SyncThread {
         }
     }
 
-    /**
-     * Returns whether the duty cycle would wait for a lock of the log until the sync has ended, because a received message may cut or
-     * replace the log.
-     */
-    boolean holdsUp(final SteppedNode node) {
-        final boolean holdsUp = holdsLog
-                && (node.raft().pendingSnapshotIndex() > 0 || mayCut(node.raft().lastIndex()));
-        if (holdsUp) {
-            machine.count(Effect.WAITED_FOR_A_FORCE);
-        }
-        return holdsUp;
-    }
-
-    private boolean mayCut(final long lastIndex) {
-        long last = lastIndex;
-        for (final SimMessage message : machine.arrived()) {
-            if (PeerMessage.templateId(message.buffer(), 0) == AppendRequestDecoder.TEMPLATE_ID) {
-                append.wrap(
-                        message.buffer(),
-                        PeerMessage.BLOCK_OFFSET,
-                        AppendRequestDecoder.BLOCK_LENGTH,
-                        AppendRequestDecoder.SCHEMA_VERSION);
-                if (append.entryCount() > 0 && append.prevIndex() < last) {
-                    return true;
-                }
-                last = Math.max(last, append.prevIndex() + append.entryCount());
-            }
-        }
-        return false;
+    /** Returns whether the open sync changes the segments or their manifest, so that the segment agent would wait for it. */
+    boolean holdsSegments() {
+        return holdsSegments;
     }
 
     private void sync() {
@@ -172,17 +149,20 @@ final class SyncThread {
         return work;
     }
 
-    /** The sync thread syncs a file. A sync takes simulated time only if the node needs no lock meanwhile, except to cut its log. */
+    /** The sync thread syncs a file. The node continues meanwhile. */
     private void passTime(final Path file) {
         final SteppedNode node = Objects.requireNonNull(process.node());
         final boolean isLog = file.toString().endsWith(SEGMENT);
-        if (scheduler.isPassing()
-                || !(isLog ? LogWatch.isOpenToAppends(node.log(), file) : file.endsWith(HARD_STATE))) {
+        if (scheduler.isPassing()) {
             return;
         }
         final long lastIndex = node.raft().lastIndex();
         final long ledTerm = node.raft().role() == Role.LEADER ? node.raft().term() : 0;
-        holdsLog = isLog;
+        holdsSegments = file.startsWith(machine.dataDirectory().resolve("log"))
+                && !LogWatch.isActive(node.log().files(), file);
+        if (node.log().isBehind()) {
+            machine.count(Effect.WAITED_FOR_A_FORCE);
+        }
         try {
             endNs = scheduler.nowNs() + machine.syncNs();
             do {
@@ -196,7 +176,7 @@ final class SyncThread {
         } catch (final RuntimeException | Error thrown) {
             violation = SimViolation.unexpected(thrown);
         }
-        holdsLog = false;
+        holdsSegments = false;
         if (violation != null || process.hasEnded()) {
             throw new IllegalStateException("the process ended while it waited for its disk");
         }

@@ -7,7 +7,7 @@ package io.balsa.simulation.fault;
 public enum Effect {
     /** A node appended entries during a sync of its log. */
     APPENDED_DURING_A_FORCE,
-    /** A node waited for its own sync before it cut or replaced its log. */
+    /** A node continued while a cut, a reset, a mark or its entries waited for a sync. */
     WAITED_FOR_A_FORCE,
     /** A node was shut down during a sync of its log, whose result it never handled. */
     CLOSED_DURING_A_FORCE,

@@ -164,12 +164,6 @@ public final class SimNetwork {
         }
     }
 
-    /** Returns the messages that have arrived at a machine but were not handled yet. */
-    public Iterable<SimMessage> arrivedAt(final int nodeId) {
-        final SimTransport transport = transports[nodeId];
-        return transport == null ? List.of() : transport.arrived();
-    }
-
     /** A machine is down, together with its process. */
     public void leave(final int nodeId) {
         leave(nodeId, transports[nodeId]);

@@ -139,11 +139,6 @@ public final class SimTransport implements Transport {
         wakeUp.run();
     }
 
-    /** Returns the messages that wait, in order. */
-    Iterable<SimMessage> arrived() {
-        return arrived;
-    }
-
     /** A peer with a full queue has room again. */
     void onRoom() {
         wakeUp.run();

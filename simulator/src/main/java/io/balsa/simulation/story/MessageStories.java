@@ -99,11 +99,11 @@ final class MessageStories {
         // The end of the connection arrives even later. A reset would discard the unread acknowledgement.
         oldSockets.delayOutput(arrivalNs + DELAY_NS);
         forgetful.restartWith(copy);
-        forgetful.pause(Part.SYNCS);
         cluster.await(
                 "the leader knows of the loss",
                 TWO_TIMEOUTS_MS,
                 () -> leader.raft().progressAt(4).matchIndex() == 0);
+        forgetful.pause(Part.SYNCS);
         cluster.await("the acknowledgement has arrived", () -> cluster.nowNs() > arrivalNs);
         cluster.pass(TAKEOVER_MS);
 

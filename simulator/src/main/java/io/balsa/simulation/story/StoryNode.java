@@ -12,6 +12,7 @@ import io.balsa.node.SteppedNode;
 import io.balsa.node.ThreadingMode;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.Ending;
+import io.balsa.simulation.cluster.SyncThread;
 import io.balsa.simulation.safety.OriginChecker;
 import io.balsa.simulation.service.RegisterMachine;
 import io.balsa.simulation.settings.SimSettings;
@@ -159,11 +160,13 @@ final class StoryNode {
         if (running == null || paused.contains(Part.DUTY_CYCLE)) {
             return;
         }
+        final long syncsBefore = disk.syncCount();
         int cycles = 1;
         while (running.doConsensusWork() > 0 && cycles < MOST_CYCLES) {
             cycles++;
         }
         if (failure == null) {
+            SyncThread.requireNoSync(nodeId, disk, syncsBefore);
             seenIndex = checker.look(nodeId, running, seenIndex);
         }
         if (!paused.contains(Part.SYNCS)) {

@@ -17,9 +17,8 @@ import io.balsa.disk.FileDisk;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.log.DataDirectory;
-import io.balsa.log.HardStateFile;
 import io.balsa.log.LogConfig;
-import io.balsa.log.PeerIndexFile;
+import io.balsa.log.ReplicaState;
 import io.balsa.log.SegmentedLog;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
@@ -70,13 +69,14 @@ class LogProgramTest {
     void makeDirectory() throws IOException {
         data = folder.resolve("node-1").resolve("data");
         try (DataDirectory directory = DataDirectory.open(disk, data, 77, 1, 0xabc, SIZES);
-                HardStateFile hardState = directory.openHardState();
                 SegmentedLog log = directory.openLog()) {
+            final ReplicaState hardState = directory.state();
             hardState.store(3, 2);
             hardState.force();
             final SnapshotStore snapshots = SnapshotStore.open(
                     disk, data, directory.identity(), new SnapshotConfig(4096, 2, 1 << 20), SnapshotStore.NO_LOG);
-            try (SnapshotWriter writer = snapshots.newWriter(snapshots.nextHead(4, 2, Membership.ofVoters(1, 2, 3)))) {
+            try (SnapshotWriter writer =
+                    SnapshotWriter.create(snapshots, snapshots.nextHead(4, 2, Membership.ofVoters(1, 2, 3)))) {
                 writer.write(new UnsafeBuffer(new byte[10_000]), 0, 10_000);
                 writer.publish();
             }
@@ -326,9 +326,9 @@ class LogProgramTest {
     void shouldNotAdviseAStartWhenTheLogIsIntactButTheNodeCannotStart() throws IOException {
         final Path peers = data.resolve("peers");
         final Path others = data.resolveSibling("others");
-        try (DataDirectory directory = DataDirectory.open(disk, others, 7, 2, 1, SIZES);
-                PeerIndexFile file = directory.openPeerIndexes()) {
-            file.write(3, 10);
+        try (DataDirectory directory = DataDirectory.open(disk, others, 7, 2, 1, SIZES)) {
+            final ReplicaState file = directory.state();
+            file.writePeer(3, 10, false);
         }
         Files.copy(others.resolve("peers"), peers, StandardCopyOption.REPLACE_EXISTING);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HardStateFileTest {
+class StateFileTest {
     private static final Path FILE = Path.of("/data/hard-state");
     private static final int SLOT_LENGTH = 4096;
 
@@ -28,38 +28,38 @@ class HardStateFileTest {
     @BeforeEach
     void makeFile() throws IOException {
         disk.createDirectories(Path.of("/data"));
-        HardStateFile.create(disk, FILE, IDENTITY);
+        StateFile.HARD_STATE.create(disk, FILE.getParent(), IDENTITY);
         disk.syncDirectory(Path.of("/data"));
     }
 
-    private static HardStateFile open(final SimDisk found) {
-        return HardStateFile.open(found, FILE, IDENTITY);
+    private static StateFile.Writer open(final SimDisk found) {
+        return StateFile.HARD_STATE.open(found, FILE.getParent(), IDENTITY);
     }
 
     @Test
     void shouldHaveNoTermAndNoVoteWhenNew() {
-        try (HardStateFile state = open(disk)) {
-            assertThat(state.term()).isZero();
-            assertThat(state.votedFor()).isZero();
+        try (StateFile.Writer state = open(disk)) {
+            assertThat(state.stored().term()).isZero();
+            assertThat(state.stored().value()).isZero();
         }
     }
 
     @Test
     void shouldKeepTermAndVoteWhenSynced() {
-        final HardStateFile state = open(disk);
+        final StateFile.Writer state = open(disk);
         state.store(5, 0);
         state.store(5, 3);
         state.force();
 
-        try (HardStateFile found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)))) {
-            assertThat(found.term()).isEqualTo(5);
-            assertThat(found.votedFor()).isEqualTo(3);
+        try (StateFile.Writer found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)))) {
+            assertThat(found.stored().term()).isEqualTo(5);
+            assertThat(found.stored().value()).isEqualTo(3);
         }
     }
 
     @Test
     void shouldNotSyncWhenNothingChanged() {
-        try (HardStateFile state = open(disk)) {
+        try (StateFile.Writer state = open(disk)) {
             state.store(2, 1);
             state.force();
             final long before = disk.operations();
@@ -80,7 +80,7 @@ class HardStateFileTest {
         for (int operation = 1; cut; operation++) {
             for (int i = 0; i < 10; i++) {
                 final SimDisk fresh = disk.afterPowerCut(Survival.FORCED_ONLY, random);
-                final HardStateFile state = open(fresh);
+                final StateFile.Writer state = open(fresh);
                 fresh.cutPowerAfter(operation);
                 long promised = 0;
                 long stored = 0;
@@ -96,9 +96,13 @@ class HardStateFileTest {
                     cut = true;
                 }
 
-                try (HardStateFile found = open(fresh.afterPowerCut(survival, random))) {
-                    assertThat(found.term()).isBetween(promised, stored);
-                    assertThat(found.votedFor()).isEqualTo(found.term() == 0 ? 0 : (int) found.term() + 1);
+                try (StateFile.Writer found = open(fresh.afterPowerCut(survival, random))) {
+                    assertThat(found.stored().term()).isBetween(promised, stored);
+                    assertThat(found.stored().value())
+                            .isEqualTo(
+                                    found.stored().term() == 0
+                                            ? 0
+                                            : (int) found.stored().term() + 1);
                 }
             }
         }
@@ -114,14 +118,14 @@ class HardStateFileTest {
             damaged[slot * SLOT_LENGTH + i] ^= 8;
             disk.damage(FILE, 0, damaged);
 
-            try (HardStateFile state = open(disk)) {
-                assertThat(state.term()).isEqualTo(9);
-                assertThat(state.votedFor()).isEqualTo(2);
+            try (StateFile.Writer state = open(disk)) {
+                assertThat(state.stored().term()).isEqualTo(9);
+                assertThat(state.stored().value()).isEqualTo(2);
             }
             // Opening has repaired the damaged slot, so the other one may be damaged now.
             disk.damage(FILE, (1 - slot) * SLOT_LENGTH, new byte[SLOT_LENGTH]);
-            try (HardStateFile state = open(disk)) {
-                assertThat(state.term()).isEqualTo(9);
+            try (StateFile.Writer state = open(disk)) {
+                assertThat(state.stored().term()).isEqualTo(9);
             }
         }
     }
@@ -130,15 +134,15 @@ class HardStateFileTest {
     @ValueSource(ints = {3, 4})
     void shouldLoseNothingWhenOneSlotCannotBeRead(final int read) {
         // The first two operations open the file twice, for two concurrent syncs.
-        try (HardStateFile state = open(disk)) {
+        try (StateFile.Writer state = open(disk)) {
             state.store(5, 3);
             state.force();
         }
         disk.failReadAfter(read);
 
-        try (HardStateFile found = open(disk)) {
-            assertThat(found.term()).isEqualTo(5);
-            assertThat(found.votedFor()).isEqualTo(3);
+        try (StateFile.Writer found = open(disk)) {
+            assertThat(found.stored().term()).isEqualTo(5);
+            assertThat(found.stored().value()).isEqualTo(3);
         }
     }
 
@@ -146,7 +150,7 @@ class HardStateFileTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldReplaceTheBadSectorsOfAnUnreadableSlot(final int slot) {
-        final HardStateFile state = open(disk);
+        final StateFile.Writer state = open(disk);
         state.store(5, 3);
         state.force();
         disk.wearOut(FILE, slot * TwoSlotFile.SLOT_LENGTH);
@@ -154,9 +158,9 @@ class HardStateFileTest {
         open(disk).close();
 
         disk.wearOut(FILE, (1 - slot) * TwoSlotFile.SLOT_LENGTH);
-        try (HardStateFile found = open(disk)) {
-            assertThat(found.term()).isEqualTo(5);
-            assertThat(found.votedFor()).isEqualTo(3);
+        try (StateFile.Writer found = open(disk)) {
+            assertThat(found.stored().term()).isEqualTo(5);
+            assertThat(found.stored().value()).isEqualTo(3);
         }
     }
 
@@ -173,9 +177,9 @@ class HardStateFileTest {
 
         after.damage(FILE, writtenSlot * SLOT_LENGTH, new byte[SLOT_LENGTH]);
 
-        try (HardStateFile found = open(after)) {
-            assertThat(found.term()).isEqualTo(9);
-            assertThat(found.votedFor()).isEqualTo(2);
+        try (StateFile.Writer found = open(after)) {
+            assertThat(found.stored().term()).isEqualTo(9);
+            assertThat(found.stored().value()).isEqualTo(2);
         }
     }
 
@@ -204,13 +208,15 @@ class HardStateFileTest {
 
     @Test
     void shouldNotOpenTheFileOfAnotherNode() {
-        assertThat(messageOf(() -> HardStateFile.open(disk, FILE, new StorageIdentity(7, 2, 0x5eed))))
+        assertThat(messageOf(
+                        () -> StateFile.HARD_STATE.open(disk, FILE.getParent(), new StorageIdentity(7, 2, 0x5eed))))
                 .contains("belongs to another data directory", "cluster 7 node 2", "cluster 7 node 1");
     }
 
     @Test
     void shouldRejectALowerTermOrAnotherVote() {
-        try (HardStateFile state = open(disk)) {
+        try (DataDirectory directory = DataDirectory.open(disk, Path.of("/other"), 7, 1, 1, LogFixture.CONFIG)) {
+            final ReplicaState state = directory.state();
             state.store(5, 3);
 
             assertThatThrownBy(() -> state.store(4, 0)).isInstanceOf(IllegalArgumentException.class);
@@ -224,7 +230,7 @@ class HardStateFileTest {
 
     @Test
     void shouldRejectAllFurtherWorkAfterAFailedSync() {
-        try (HardStateFile state = open(disk)) {
+        try (StateFile.Writer state = open(disk)) {
             state.store(1, 1);
             disk.failForceOf("hard-state");
             assertThat(messageOf(state::force)).contains("hard state cannot be written", FILE.toString());
@@ -235,7 +241,7 @@ class HardStateFileTest {
     }
 
     private void store(final long term, final int votedFor) {
-        try (HardStateFile state = open(disk)) {
+        try (StateFile.Writer state = open(disk)) {
             state.store(term, votedFor);
             state.force();
         }
