@@ -313,8 +313,6 @@
             <include>io/balsa/kv/KvWrite.java</include>
             <include>io/balsa/kv/history/HistoryLimits.java</include>
             <include>io/balsa/log/LogUsage.java</include>
-            <!-- This record is @hidden. Javadoc 17 crashes if it finds public types in a record that is not included. -->
-            <include>io/balsa/log/SegmentReport.java</include>
             <include>io/balsa/log/SyncPolicy.java</include>
             <include>io/balsa/monitoring/Metric.java</include>
             <include>io/balsa/monitoring/TimeDistribution.java</include>

@@ -176,6 +176,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void shouldKeepTheSnapshotStoreBelowItsUsers() {
+        check(noClasses()
+                .that()
+                .haveSimpleName("SnapshotStore")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*Snapshot(Writer|Receiver|Sender|Copy)"));
+    }
+
+    @Test
     void shouldHaveNoCyclesInsideConsensus() {
         check(slices().matching("io.balsa.consensus.(*)..").should().beFreeOfCycles());
     }
@@ -193,7 +203,7 @@ class ArchitectureTest {
 
     /** In {@code client} and {@code kv}, the top package has both the API's entry points and its values, so it is left out. */
     @ParameterizedTest
-    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)"})
+    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)", "log.(**)"})
     void shouldHaveNoCyclesBetweenSubpackages(final String pattern) {
         check(slices().matching("io.balsa." + pattern).should().beFreeOfCycles());
     }
@@ -201,6 +211,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource({
         "apply.*, apply",
+        "log, log.*",
         "kv.store.., kv",
         "kv, kv.tools..",
         "kv.machine, kv.tools..",

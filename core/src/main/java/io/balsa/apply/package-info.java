@@ -50,7 +50,7 @@
  * limit in the log takes effect depends on the release that created the log:
  *
  * <ul>
- *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, the log was created by a release after the first. The
+ *   <li>If the first entry of the log has an origin, the log was created by a release after the first. The
  *       limit then applies from that entry on.
  *   <li>In an older log, the leader first waits until all members are connected and support the limit. The limit takes effect with the next
  *       session that is opened. Until then, {@code max.response.bytes} must be the same on all nodes and must not change.

@@ -1,7 +1,7 @@
 package io.balsa.archive;
 
 import io.balsa.codec.sbe.storage.ArchiveHeadEncoder;
-import io.balsa.log.Origin;
+import io.balsa.log.state.Origin;
 
 /**
  * Identifies the log in an archive.

@@ -4,7 +4,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.StorageException;
-import io.balsa.log.CommittedFrames;
+import io.balsa.log.segment.CommittedFrames;
 import io.balsa.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;

@@ -1,7 +1,7 @@
 package io.balsa.archive;
 
 import io.balsa.disk.Disk;
-import io.balsa.log.CommittedFrames;
+import io.balsa.log.segment.CommittedFrames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

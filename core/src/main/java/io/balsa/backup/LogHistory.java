@@ -2,7 +2,7 @@ package io.balsa.backup;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
-import io.balsa.log.LogInspector;
+import io.balsa.log.directory.LogInspector;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.statemachine.StateMachine;

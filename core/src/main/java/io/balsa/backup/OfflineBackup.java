@@ -2,8 +2,8 @@ package io.balsa.backup;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
-import io.balsa.log.EntryConsumer;
-import io.balsa.log.LogSalvage;
+import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.directory.LogSalvage;
 import io.balsa.node.NodeRestore;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;

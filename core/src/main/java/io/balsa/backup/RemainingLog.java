@@ -1,9 +1,9 @@
 package io.balsa.backup;
 
 import io.balsa.disk.Disk;
-import io.balsa.log.EntryConsumer;
-import io.balsa.log.EntryRun;
-import io.balsa.log.NewestSnapshot;
+import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.directory.EntryRun;
+import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.snapshot.SnapshotFile;
 import java.util.ArrayList;
 import java.util.Comparator;

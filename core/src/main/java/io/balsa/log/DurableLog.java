@@ -1,6 +1,6 @@
 package io.balsa.log;
 
-/** A log with the methods that wait for the disk. The duty cycle does not call them; it uses a {@link QueuedLog}. */
+/** A log with the methods that wait for the disk. The duty cycle does not call them; it uses a {@link io.balsa.log.segment.QueuedLog}. */
 public interface DurableLog extends LogStore {
     /** Makes every entry appended before this call durable. Blocks until the disk has written these entries. */
     void force();

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
  * Reads entries in order, without copying them.
  *
  * <p>Threading: one owner. If the owner reads only committed entries, it need not be the thread that appends. Ownership: {@link #buffer()}
- * is borrowed until the next call on the cursor. For a cursor from {@link SegmentedLog#newAppenderCursor}, the next append also makes the
+ * is borrowed until the next call on the cursor. For a cursor from {@code SegmentedLog.newAppenderCursor}, the next append also makes the
  * buffer invalid.
  */
 public interface LogCursor {

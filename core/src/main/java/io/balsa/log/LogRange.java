@@ -23,7 +23,7 @@ public final class LogRange {
      *
      * @param bytes the same memory as {@code buffer}; its position and limit are set to the range
      */
-    void wrap(
+    public void wrap(
             final DirectBuffer buffer,
             final ByteBuffer bytes,
             final int offset,

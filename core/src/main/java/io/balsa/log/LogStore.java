@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Threading: only one thread may append entries, truncate the log and call {@code map}. This thread is called the appender; in a node,
  * it is the consensus thread. At the same time, a second thread may call {@link DurableLog#force}, and a third thread may call
- * {@link SegmentedLog#prepare}. Each {@link LogCursor} belongs to one thread and reads only committed entries, which are never truncated.
+ * {@code SegmentedLog.prepare}. Each {@link LogCursor} belongs to one thread and reads only committed entries, which are never truncated.
  *
  * <p>Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until the next call that appends, maps, truncates,
  * compacts, resets or closes.

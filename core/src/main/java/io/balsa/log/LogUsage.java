@@ -11,15 +11,4 @@ package io.balsa.log;
  * @param offHeapBytes memory outside the heap: the append buffer, the offset index and the buffers for reused files
  */
 public record LogUsage(
-        int segments, boolean hasSpare, long fileBytes, int mappedSegments, long mappedBytes, long offHeapBytes) {
-    static LogUsage of(
-            final LogSegment[] segments, final boolean hasSpare, final OpenSegments open, final int bufferBytes) {
-        long fileBytes = 0;
-        long offHeapBytes = (long) bufferBytes + StaleSectors.MEMORY_BYTES;
-        for (final LogSegment segment : segments) {
-            fileBytes += segment.capacity();
-            offHeapBytes += segment.index().lengthBytes();
-        }
-        return new LogUsage(segments.length, hasSpare, fileBytes, open.count(), open.mappedBytes(), offHeapBytes);
-    }
-}
+        int segments, boolean hasSpare, long fileBytes, int mappedSegments, long mappedBytes, long offHeapBytes) {}

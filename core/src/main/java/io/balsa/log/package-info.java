@@ -1,9 +1,10 @@
 /**
- * The log, the hard state and the data directory that contains them.
+ * The log, the hard state and the data directory that contains them. This package has the interfaces. The subpackages build on each
+ * other: {@code format}, {@code state}, {@code segment}, {@code directory}.
  *
- * <p>{@link io.balsa.log.DataDirectory} opens everything. {@link io.balsa.log.SegmentedLog} is the log. {@link io.balsa.log.LogSyncAgent}
- * syncs it, while a {@link io.balsa.log.SegmentAgent} prepares its next segment. {@link io.balsa.log.LogInspector} and
- * {@link io.balsa.log.DirectoryInspector} inspect the files without changing them. {@link io.balsa.log.LogRepair} repairs a damaged log.
+ * <p>{@code DataDirectory} opens everything. {@code SegmentedLog} is the log. {@code LogSyncAgent}
+ * syncs it, while a {@link io.balsa.log.segment.SegmentAgent} prepares its next segment. {@link io.balsa.log.directory.LogInspector} and
+ * {@code DirectoryInspector} inspect the files without changing them. {@code LogRepair} repairs a damaged log.
  *
  * <h2>Terms</h2>
  *
@@ -14,23 +15,23 @@
  *       durable.
  *   <li>To <em>cut</em> the log is to remove its last entries.
  *   <li>A <em>mark</em> is a fact about the log in a small file of its own: lost entries, the last membership, or the origin; see
- *       {@link io.balsa.log.ReplicaState}.
+ *       {@link io.balsa.log.state.ReplicaState}.
  *   <li>A <em>torn</em> write is one that a power cut interrupted.
  * </ul>
  *
  * <h2>Both ends of the log</h2>
  *
- * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
+ * <p>The log grows at the end of the active segment, through an {@code AppendBuffer}. A {@code SuffixCut} removes
  * entries at the end. Entries at the start are removed in whole segments. The thread that appends entries (the <em>appender</em>) stops
- * using the removed segments at once. The segment agent first updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the
+ * using the removed segments at once. The segment agent first updates the {@code LogManifest}, and then reuses or deletes the
  * files, one step at a time. After a snapshot is installed, a single durable write of the manifest replaces the log. The manifest then
  * names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows which segments belong to the log
- * ({@link io.balsa.log.NewestSnapshot}).
+ * ({@link io.balsa.log.directory.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. Recovery needs the zeroes to recognize sectors that were never
  * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
- * instead ({@link io.balsa.log.StaleSectors}). The checksums need 1/128 of the file's size. If a sector still matches its checksum,
- * recovery reads it as zeroes ({@link io.balsa.log.SegmentImage}). An old entry has a lower index, so it cannot be mistaken for a new
+ * instead ({@link io.balsa.log.format.StaleSectors}). The checksums need 1/128 of the file's size. If a sector still matches its checksum,
+ * recovery reads it as zeroes ({@code SegmentImage}). An old entry has a lower index, so it cannot be mistaken for a new
  * entry. After recovery, readers never see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
@@ -39,8 +40,8 @@
  *
  * <h2>Threads that sync</h2>
  *
- * <p>The thread of the {@link io.balsa.log.LogSyncAgent} syncs the hard state and the entries, one sync at a time. The duty cycle of a
- * node never syncs: its {@link io.balsa.log.QueuedLog} passes cuts, resets, marks and overdue segments to that thread, in their order.
+ * <p>The thread of the {@code LogSyncAgent} syncs the hard state and the entries, one sync at a time. The duty cycle of a
+ * node never syncs: its {@code QueuedLog} passes cuts, resets, marks and overdue segments to that thread, in their order.
  * Other threads sync files, too, so two syncs of one file can overlap:
  *
  * <ul>
@@ -96,11 +97,11 @@
  *       must be valid; otherwise the node does not start. Invalid bytes after that index were never acknowledged.
  *   <li>After a power cut, the manifest is at most a second old. Every entry up to its durable index must be valid, too. After that index,
  *       valid entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
- *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
+ *       ({@link io.balsa.log.format.TornTail}). Otherwise, the node does not start.
  *   <li>So recovery cannot always distinguish damage from a torn write. This affects the entries that were written in the last second
  *       before a power cut. A damaged entry from that second counts as torn if it is the last entry, or if a piece of it contains only
  *       zeroes. In a reused file, it also counts as torn if one of its sectors still has the old content. The node reports what it removed
- *       ({@link io.balsa.log.CutTail}).
+ *       ({@link io.balsa.log.segment.CutTail}).
  *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
  *       This happens only if the entry in the payload has the next index and term, and lies exactly at the place of a torn write. This can
  *       only affect applications whose commands contain entries of a Balsa log.

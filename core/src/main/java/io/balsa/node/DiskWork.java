@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.disk.StorageException;
-import io.balsa.log.LogSyncAgent;
+import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.node.events.FlightEvents;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;

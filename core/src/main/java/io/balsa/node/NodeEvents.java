@@ -5,7 +5,7 @@ import static io.balsa.node.events.EventLog.log;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.StorageException;
-import io.balsa.log.CutTail;
+import io.balsa.log.segment.CutTail;
 import io.balsa.node.events.FlightEvents;
 import java.io.IOException;
 import java.nio.file.Path;

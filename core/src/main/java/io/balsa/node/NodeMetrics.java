@@ -4,7 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.Role;
-import io.balsa.log.LogSyncAgent;
+import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.network.NetworkCounter;

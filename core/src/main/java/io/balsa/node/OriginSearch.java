@@ -5,9 +5,9 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
-import io.balsa.log.Origin;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.state.Origin;
 import io.balsa.node.replica.peers.PeerOrigins;
 import org.agrona.concurrent.UnsafeBuffer;
 

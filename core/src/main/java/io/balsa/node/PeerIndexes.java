@@ -1,6 +1,6 @@
 package io.balsa.node;
 
-import io.balsa.log.ReplicaState;
+import io.balsa.log.state.ReplicaState;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;

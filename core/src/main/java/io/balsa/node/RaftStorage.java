@@ -3,10 +3,10 @@ package io.balsa.node;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
-import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
-import io.balsa.log.QueuedLog;
-import io.balsa.log.ReplicaState;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.QueuedLog;
+import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.peers.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 

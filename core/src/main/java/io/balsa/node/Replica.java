@@ -4,7 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
 import io.balsa.consensus.Raft;
-import io.balsa.log.QueuedLog;
+import io.balsa.log.segment.QueuedLog;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.SnapshotPublisher;

@@ -101,7 +101,7 @@
  *
  * <p>If the data directories of a majority are emptied, these nodes start a new log, with the same cluster id and node ids. Another node
  * may still have the old log. So the first entry of each log contains a random number that identifies the log: its <em>origin</em>
- * ({@link io.balsa.log.LogOrigin}). Nodes with different origins do not communicate, and report this once in the event log.
+ * ({@link io.balsa.log.directory.LogOrigin}). Nodes with different origins do not communicate, and report this once in the event log.
  * {@link io.balsa.consensus.Origins} contains the rules. An operator must decide which data to keep. The following cases are not
  * detected:
  *

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.StatusProbe;
-import io.balsa.log.CatchUpMark;
-import io.balsa.log.ReplicaState;
+import io.balsa.log.directory.CatchUpMark;
+import io.balsa.log.state.ReplicaState;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Background;

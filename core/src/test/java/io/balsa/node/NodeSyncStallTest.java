@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.WatchedDisk;
@@ -10,6 +11,7 @@ import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +33,7 @@ class NodeSyncStallTest {
 
     private final AtomicInteger stalledNode = new AtomicInteger();
     private final CountDownLatch released = new CountDownLatch(1);
+    private volatile String stalledFile = ".log";
 
     @Thorough
     @Test
@@ -53,6 +56,37 @@ class NodeSyncStallTest {
 
             released.countDown();
             Spin.until(() -> cluster.machine(leaderId).count() == NUMBERS);
+        }
+    }
+
+    /** The duty cycle can only notice the stall if it does not wait for that sync itself. */
+    @Thorough
+    @Test
+    void shouldKeepRunningWhileTheSyncOfAMarkStalls() {
+        stalledFile = "membership";
+        try (LocalCluster cluster = new LocalCluster(
+                        directory,
+                        3,
+                        ThreadingMode.SHARED,
+                        config -> config.set(NodeSetting.SYNC_STALL_MS, 500),
+                        nodeId -> WatchedDisk.of((operation, file) -> stall(nodeId, operation, file)));
+                NumberClient client = new NumberClient(cluster.clientAddresses())) {
+            Spin.until(() -> client.step(NUMBERS, 16) >= 0 && client.endedCount() == NUMBERS);
+            final int leaderId = cluster.leaderId();
+            final NodeStatus status = cluster.node(leaderId).status();
+            stalledNode.set(leaderId);
+
+            final CompletableFuture<?> change = cluster.node(leaderId)
+                    .changeMembership(MembershipChange.builder()
+                            .addLearner(1 + leaderId % 3)
+                            .build());
+
+            Spin.until(() -> !events.linesWith("because its disk is too slow").isEmpty());
+            assertThat(status.membership().voters())
+                    .as("before the mark is durable")
+                    .hasSize(3);
+            released.countDown();
+            Spin.until(() -> change.isDone() && status.membership().voters().length == 2);
         }
     }
 
@@ -95,7 +129,7 @@ class NodeSyncStallTest {
     private void stall(final int nodeId, final String operation, final DiskFile file) {
         if (nodeId == stalledNode.get()
                 && operation.equals("force")
-                && file.path().toString().endsWith(".log")) {
+                && file.path().toString().endsWith(stalledFile)) {
             try {
                 released.await();
             } catch (final InterruptedException e) {

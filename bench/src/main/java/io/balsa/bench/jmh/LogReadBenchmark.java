@@ -1,7 +1,7 @@
 package io.balsa.bench.jmh;
 
 import io.balsa.bench.log.ReadComparison;
-import io.balsa.log.LogConfig;
+import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

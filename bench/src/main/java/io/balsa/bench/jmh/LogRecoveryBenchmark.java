@@ -2,7 +2,7 @@ package io.balsa.bench.jmh;
 
 import io.balsa.bench.log.BenchLog;
 import io.balsa.codec.EntryFrame;
-import io.balsa.log.LogConfig;
+import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

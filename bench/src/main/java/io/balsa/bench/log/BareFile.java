@@ -1,6 +1,6 @@
 package io.balsa.bench.log;
 
-import io.balsa.log.LogConfig;
+import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,10 +2,10 @@ package io.balsa.bench.log;
 
 import io.balsa.codec.EntryType;
 import io.balsa.disk.FileDisk;
-import io.balsa.log.DataDirectory;
-import io.balsa.log.LogConfig;
-import io.balsa.log.ReplicaState;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.format.LogConfig;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.ReplicaState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.balsa.bench.log;
 
 import io.balsa.codec.EntryFrame;
-import io.balsa.log.LogConfig;
 import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
+import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,7 +1,7 @@
 package io.balsa.bench.log;
 
 import io.balsa.codec.EntryFrame;
-import io.balsa.log.LogConfig;
+import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;

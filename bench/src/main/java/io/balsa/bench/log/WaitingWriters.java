@@ -1,8 +1,8 @@
 package io.balsa.bench.log;
 
-import io.balsa.log.LogSyncAgent;
-import io.balsa.log.SegmentAgent;
 import io.balsa.log.SyncPolicy;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.log.segment.SegmentAgent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

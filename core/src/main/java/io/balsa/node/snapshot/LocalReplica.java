@@ -2,8 +2,8 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
-import io.balsa.log.LogOrigin;
-import io.balsa.log.QueuedLog;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.QueuedLog;
 import io.balsa.snapshot.SnapshotStore;
 
 /**

@@ -2,8 +2,8 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
-import io.balsa.log.LogOrigin;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;

@@ -2,7 +2,7 @@ package io.balsa.simulation.cluster;
 
 import io.balsa.consensus.Role;
 import io.balsa.disk.SimDisk;
-import io.balsa.log.LogWatch;
+import io.balsa.log.segment.LogWatch;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;

@@ -5,7 +5,7 @@ import io.balsa.disk.Damage;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
-import io.balsa.log.LogInspector;
+import io.balsa.log.directory.LogInspector;
 import java.nio.file.Path;
 import java.util.Random;
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Kinds of files on a node's disk. {@link io.balsa.log.DataDirectory} and {@link io.balsa.snapshot.SnapshotStore} describe their content.
+ * Kinds of files on a node's disk. {@code DataDirectory} and {@link io.balsa.snapshot.SnapshotStore} describe their content.
  */
 public enum FileKind {
     /** Log segments, including the spare. */

@@ -2,8 +2,8 @@ package io.balsa.simulation.fault;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
-import io.balsa.log.LogInspector;
-import io.balsa.log.SegmentReport;
+import io.balsa.log.directory.LogInspector;
+import io.balsa.log.format.SegmentReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

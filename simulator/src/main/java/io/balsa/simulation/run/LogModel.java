@@ -2,8 +2,8 @@ package io.balsa.simulation.run;
 
 import io.balsa.codec.EntryType;
 import io.balsa.log.LogCursor;
-import io.balsa.log.NewestSnapshot;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.segment.SegmentedLog;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.safety.DurabilityChecker;

@@ -11,7 +11,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
-import io.balsa.log.CutTail;
+import io.balsa.log.segment.CutTail;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.simulation.SimViolation;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryType;
 import io.balsa.disk.SimDisk;
-import io.balsa.log.DataDirectory;
-import io.balsa.log.LogConfig;
-import io.balsa.log.LogInspector;
-import io.balsa.log.NewestSnapshot;
-import io.balsa.log.SegmentedLog;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.LogInspector;
+import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.format.LogConfig;
+import io.balsa.log.segment.SegmentedLog;
 import io.balsa.simulation.settings.SimSettings;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;

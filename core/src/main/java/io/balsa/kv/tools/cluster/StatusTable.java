@@ -6,7 +6,7 @@ import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.kv.tools.TextTable;
 import io.balsa.kv.tools.nodes.ClusterSurvey;
 import io.balsa.kv.tools.nodes.NodeProcess;
-import io.balsa.log.Origin;
+import io.balsa.log.state.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.archive.ArchiveSpan;
-import io.balsa.log.Origin;
+import io.balsa.log.state.Origin;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

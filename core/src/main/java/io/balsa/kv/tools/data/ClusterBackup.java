@@ -13,7 +13,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.UserOption;
 import io.balsa.kv.tools.nodes.NodeProcess;
-import io.balsa.log.DirectoryInspector;
+import io.balsa.log.directory.DirectoryInspector;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package io.balsa.kv.tools.data;
 
 import io.balsa.kv.tools.TextTable;
-import io.balsa.log.DirectoryInspection;
-import io.balsa.log.HardStateSlot;
-import io.balsa.log.LogInspection;
-import io.balsa.log.SegmentReport;
+import io.balsa.log.directory.DirectoryInspection;
+import io.balsa.log.directory.HardStateSlot;
+import io.balsa.log.directory.LogInspection;
+import io.balsa.log.format.SegmentReport;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReport;
 import java.util.ArrayList;

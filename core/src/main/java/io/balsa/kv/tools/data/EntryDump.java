@@ -5,7 +5,7 @@ import io.balsa.archive.ArchiveCheck;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.Disk;
-import io.balsa.log.LogInspector;
+import io.balsa.log.directory.LogInspector;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;

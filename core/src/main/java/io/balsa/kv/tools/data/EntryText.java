@@ -11,7 +11,7 @@ import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.codec.sbe.entry.VersionEntryDecoder;
 import io.balsa.kv.protocol.KvText;
-import io.balsa.log.Origin;
+import io.balsa.log.state.Origin;
 import java.time.Instant;
 import org.agrona.DirectBuffer;
 

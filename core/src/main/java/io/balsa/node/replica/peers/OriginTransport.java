@@ -2,8 +2,8 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.LogOriginEncoder;
 import io.balsa.consensus.Origins;
-import io.balsa.log.LogOrigin;
-import io.balsa.log.Origin;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.state.Origin;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
 import io.balsa.network.PeerAddress;

@@ -2,8 +2,8 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Origins;
-import io.balsa.log.LogOrigin;
-import io.balsa.log.Origin;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.state.Origin;
 import io.balsa.network.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,0 +1,279 @@
+package io.balsa.log.segment;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.log.LogRange;
+import io.balsa.log.LogStore;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+
+/**
+ * The log as the duty cycle uses it: no method syncs or waits for a sync, except {@link #close}.
+ *
+ * <p>Work that needs a sync is a <em>step</em>: a cut, a reset, a missing segment, or a write of the caller ({@link #inOrder}). The
+ * {@link LogSyncAgent} runs the steps in their order, each one durable before the next. Meanwhile the log is <em>behind</em>: readers see
+ * every change at once, but later entries and sync requests wait in memory. So the disk changes in the same order as if each call had
+ * blocked, and a completed sequence number covers all earlier steps.
+ *
+ * <pre>
+ *   | in the SegmentedLog ... | firstWaitingIndex: waiting frames ... lastIndex |
+ *                             | in the SegmentedLog until a cut begins ... |
+ * </pre>
+ *
+ * <p>Threading: the appender. Errors: {@link LogSyncAgent#failure} reports a failed step. No later step runs.
+ */
+public final class QueuedLog implements LogStore {
+    /** Limit for the waiting frames: what a fast network delivers during a few syncs. A single batch may be longer. */
+    private static final int MOST_WAITING_BYTES = 16 << 20;
+
+    private final SegmentedLog log;
+    private final LogSyncAgent sync;
+    private final WaitingFrames waiting = new WaitingFrames();
+    private final Runnable makeSpare;
+    private final Runnable writeHeader;
+
+    /** Each element begins a step on this thread, while no sync runs, and returns the part for the sync thread. */
+    private final Queue<Supplier<Runnable>> steps = new ArrayDeque<>();
+
+    private boolean isBehind;
+    private long firstWaitingIndex;
+
+    /** The newest sync request that waits, 0 for none. */
+    private long waitingSequence;
+
+    /** Creates the queue for a log and the agent that syncs it. All appends and sync requests must then pass through this object. */
+    public QueuedLog(final SegmentedLog log, final LogSyncAgent sync) {
+        this.log = log;
+        this.sync = sync;
+        makeSpare = () -> log.makeSpare(0);
+        writeHeader = log::flush;
+    }
+
+    /** Runs a write on the sync thread: after all earlier steps, and before any later entry reaches a file. */
+    public void inOrder(final Runnable write) {
+        fallBehind();
+        steps.add(() -> write);
+    }
+
+    /** Requests a sync of all entries and steps so far; see {@link LogSyncAgent#request}. */
+    public void requestSync(final long sequence) {
+        if (isBehind) {
+            waitingSequence = sequence;
+        } else {
+            sync.request(sequence);
+        }
+    }
+
+    /** Returns whether a step is unfinished, or entries wait. */
+    public boolean isBehind() {
+        return isBehind;
+    }
+
+    /** Returns whether {@link #doWork} has work to do. */
+    public boolean isPending() {
+        return isBehind && !sync.isRequested();
+    }
+
+    /** Starts the next step, or passes on what has waited for the last one. Returns the amount of work. */
+    public int doWork() {
+        if (!isPending()) {
+            return 0;
+        }
+        if (!steps.isEmpty()) {
+            sync.submit(steps.remove().get());
+        } else if (tryAppendWaiting()) {
+            isBehind = false;
+            if (waitingSequence != 0) {
+                sync.request(waitingSequence);
+                waitingSequence = 0;
+            }
+        } else {
+            final int length = waiting.offsetOf(1);
+            sync.submit(log.wantSpareFor(length) ? () -> log.makeSpare(length) : writeHeader);
+        }
+        return 1;
+    }
+
+    private boolean tryAppendWaiting() {
+        int count = 0;
+        while (count < waiting.count() && tryAppendFrame(waiting.memory(), waiting.offsetOf(count))) {
+            count++;
+        }
+        waiting.removeFirst(count);
+        firstWaitingIndex += count;
+        return waiting.count() == 0;
+    }
+
+    private boolean tryAppendFrame(final DirectBuffer frame, final int offset) {
+        final int length = EntryFrame.align(EntryFrame.length(frame, offset));
+        final boolean isReady = log.tryGetReadyFor(length);
+        if (isReady) {
+            log.appendFrames(EntryFrame.index(frame, offset), 1, frame, offset, length);
+        }
+        return isReady;
+    }
+
+    private void fallBehind() {
+        firstWaitingIndex = isBehind ? firstWaitingIndex : log.lastIndex() + 1;
+        isBehind = true;
+    }
+
+    @Override
+    public void append(
+            final long index,
+            final long term,
+            final int type,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
+        if (!isBehind && log.tryGetReadyFor(EntryFrame.alignedLength(length))) {
+            log.append(index, term, type, payload, offset, length);
+        } else {
+            requireBetween(index, lastIndex() + 1, lastIndex() + 1);
+            fallBehind();
+            waiting.add(index, term, type, payload, offset, length);
+        }
+    }
+
+    @Override
+    public void appendFrames(
+            final long firstIndex,
+            final int entryCount,
+            final DirectBuffer frames,
+            final int offset,
+            final int length) {
+        if (!isBehind && log.isReadyFor(length)) {
+            log.appendFrames(firstIndex, entryCount, frames, offset, length);
+            return;
+        }
+        requireBetween(firstIndex, lastIndex() + 1, lastIndex() + 1);
+        int from = offset;
+        for (int i = 0; i < entryCount; i++) {
+            final int alignedLength = EntryFrame.align(EntryFrame.length(frames, from));
+            if (isBehind || !tryAppendFrame(frames, from)) {
+                fallBehind();
+                waiting.addFrame(frames, from, alignedLength);
+            }
+            from += alignedLength;
+        }
+    }
+
+    @Override
+    public void truncateSuffix(final long fromIndex) {
+        requireBetween(fromIndex, firstIndex(), lastIndex());
+        fallBehind();
+        if (fromIndex < firstWaitingIndex) {
+            firstWaitingIndex = fromIndex;
+            steps.add(() -> log.beginTruncate(fromIndex));
+        }
+        waiting.keepFirst((int) (fromIndex - firstWaitingIndex));
+    }
+
+    /** Returns whether no step and no sync is unfinished. */
+    public boolean isIdle() {
+        return !isBehind && !sync.isRequested();
+    }
+
+    /** Returns false if the disk is known to have no room for {@link #tryReset}. */
+    public boolean canReset() {
+        return !log.isSpareRefused();
+    }
+
+    /**
+     * Starts a {@link SegmentedLog#reset}. A reset never waits in the queue, because other threads could meanwhile mistake the old entries
+     * for those that the snapshot covers.
+     *
+     * @return false if nothing was changed, because the log is not idle or has no next file yet. Try again after the next sync
+     */
+    public boolean tryReset(final long index, final long term) {
+        if (!isIdle()) {
+            return false;
+        }
+        final Runnable step = log.tryBeginReset(index, term);
+        fallBehind();
+        sync.submit(step == null ? makeSpare : step);
+        return step != null;
+    }
+
+    @Override
+    public long compactPrefix(final long firstIndexToKeep) {
+        return log.compactPrefix(isBehind ? Math.min(firstIndexToKeep, firstWaitingIndex) : firstIndexToKeep);
+    }
+
+    @Override
+    public int map(final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
+        if (!isBehind) {
+            return log.map(fromIndex, maxEntries, maxBytes, range);
+        }
+        requireBetween(fromIndex, firstIndex(), lastIndex());
+        return fromIndex < firstWaitingIndex
+                ? log.map(fromIndex, (int) Math.min(maxEntries, firstWaitingIndex - fromIndex), maxBytes, range)
+                : waiting.map((int) (fromIndex - firstWaitingIndex), maxEntries, maxBytes, range);
+    }
+
+    private static void requireBetween(final long index, final long least, final long most) {
+        if (index < least || index > most) {
+            throw new IllegalArgumentException(
+                    "index out of range: index=" + index + ", least=" + least + ", most=" + most);
+        }
+    }
+
+    @Override
+    public boolean canTake(final int bytes) {
+        if (isBehind) {
+            final int allBytes = waiting.lengthBytes() + bytes;
+            return allBytes <= Math.max(bytes, MOST_WAITING_BYTES) && log.room().existsFor(allBytes);
+        }
+        askForRoom(bytes);
+        return log.room().existsFor(bytes);
+    }
+
+    @Override
+    public boolean isBusy(final int bytes) {
+        return (isBehind || askForRoom(bytes)) && !canTake(bytes);
+    }
+
+    /** Returns whether the next file is overdue. The sync thread then creates it, which also slows down the arrival of entries. */
+    private boolean askForRoom(final int bytes) {
+        final boolean isOverdue = log.room().wantSpareFor(bytes);
+        if (isOverdue && !sync.hasStep()) {
+            sync.submit(makeSpare);
+        }
+        return isOverdue;
+    }
+
+    @Override
+    public String whyNoRoom() {
+        return log.whyNoRoom();
+    }
+
+    @Override
+    public long firstIndex() {
+        return log.firstIndex();
+    }
+
+    @Override
+    public long lastIndex() {
+        return isBehind ? firstWaitingIndex + waiting.count() - 1 : log.lastIndex();
+    }
+
+    @Override
+    public int maxPayloadLength() {
+        return log.maxPayloadLength();
+    }
+
+    /** Returns the log on disk, for its cursors and for questions about its files. */
+    public SegmentedLog files() {
+        return log;
+    }
+
+    /** Finishes the steps on this thread, unless a sync has failed. The sync thread must have ended. Does not close the files. */
+    @Override
+    public void close() {
+        boolean isMore = sync.failure() == null;
+        while (isBehind && isMore) {
+            isMore = doWork() + sync.doWork() > 0;
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.balsa.log.state;
+
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFullException;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/** Keeps the state of a replica in five small files: each {@link StateFile}, the {@link OriginMark} and the {@link PeerIndexFile}. */
+public final class ReplicaFiles implements ReplicaState, AutoCloseable {
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final Disk disk;
+    private final Path directory;
+    private final StorageIdentity identity;
+    private final StateFile.Writer catchUp;
+    private final StateFile.Writer membership;
+    private final StateFile.Writer hardState;
+    private final PeerIndexFile peers;
+
+    public ReplicaFiles(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
+        this.disk = disk;
+        this.directory = directory;
+        this.identity = identity;
+        try {
+            catchUp = closing(StateFile.CATCH_UP.open(disk, directory, identity));
+            membership = closing(StateFile.MEMBERSHIP.open(disk, directory, identity));
+            hardState = closing(StateFile.HARD_STATE.open(disk, directory, identity));
+            peers = closing(PeerIndexFile.open(disk, PeerIndexFile.pathIn(directory), identity));
+        } catch (final IOException | RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    private <T extends AutoCloseable> T closing(final T file) {
+        opened.add(file);
+        return file;
+    }
+
+    @Override
+    public long term() {
+        return hardState.stored().term();
+    }
+
+    @Override
+    public int votedFor() {
+        return (int) hardState.stored().value();
+    }
+
+    @Override
+    public void store(final long term, final int votedFor) {
+        if (term < term() || votedFor < 0 || (term == term() && votedFor() != 0 && votedFor != votedFor())) {
+            throw new IllegalArgumentException(
+                    "the term must not decrease, and a vote must not change within a term: term=" + term + ", votedFor="
+                            + votedFor + ", storedTerm=" + term() + ", storedVotedFor=" + votedFor());
+        }
+        hardState.store(term, votedFor);
+    }
+
+    @Override
+    public boolean isForced() {
+        return hardState.isForced();
+    }
+
+    @Override
+    public void force() {
+        hardState.force();
+    }
+
+    @Override
+    public long mustCatchUpTo() {
+        return catchUp.stored().value();
+    }
+
+    @Override
+    public void writeLoss(final long index) {
+        catchUp.store(0, index);
+        catchUp.force();
+    }
+
+    @Override
+    public long membershipIndex() {
+        return membership.stored().value();
+    }
+
+    @Override
+    public long membershipTerm() {
+        return membership.stored().term();
+    }
+
+    @Override
+    public void writeMembership(final long index, final long term) {
+        membership.store(term, index);
+        membership.force();
+    }
+
+    @Override
+    public OriginMark readOrigin() {
+        return OriginMark.read(disk, directory, identity);
+    }
+
+    @Override
+    public void writeOrigin(final OriginMark mark) {
+        try {
+            OriginMark.write(disk, directory, identity, mark);
+        } catch (final DiskFullException | FileSystemException e) {
+            // The disk is full or too many files are open. Ignore the failed write: the origin is also in the log, or a
+            // leader sends it again.
+        } catch (final IOException e) {
+            throw StorageException.of("data directory cannot be used", directory, e);
+        }
+    }
+
+    @Override
+    public Map<Integer, Long> readPeers(final Consumer<Path> onDamage) {
+        return peers.read(onDamage);
+    }
+
+    @Override
+    public void writePeer(final int peerId, final long index, final boolean isSynced) throws IOException {
+        peers.write(peerId, index);
+        if (isSynced) {
+            peers.sync();
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(opened);
+    }
+}

@@ -1,0 +1,57 @@
+package io.balsa.log.state;
+
+import io.balsa.disk.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * What a replica stores beside its log and its snapshots: term and vote, three marks, and the log indexes of its peers.
+ *
+ * <p>Threading: {@link #force} and the methods named {@code read...} and {@code write...} wait for the disk, so the duty cycle calls only
+ * the others. Each value has one writing thread. Errors: {@link StorageException}.
+ */
+public interface ReplicaState {
+    /** Returns the newest stored term, at least 0. */
+    long term();
+
+    /** Returns the candidate voted for in {@link #term}, 0 for none. */
+    int votedFor();
+
+    /** Stores term and vote in memory. The term must not decrease, and a vote cannot change within a term (paper, figure 2). */
+    void store(long term, int votedFor);
+
+    /** Returns whether term and vote are durable. */
+    boolean isForced();
+
+    /** Makes term and vote durable, unless they already are. */
+    void force();
+
+    /** Returns the loss mark: the last index that the node may have acknowledged and lost, 0 for none. */
+    long mustCatchUpTo();
+
+    /** Durably sets the loss mark, or clears it with 0. A marked node does not vote. */
+    void writeLoss(long index);
+
+    /** Returns the membership mark: the index of the last membership change that may have taken effect, 0 for none. */
+    long membershipIndex();
+
+    /** Returns the term of the entry at {@link #membershipIndex}, 0 if unknown. */
+    long membershipTerm();
+
+    /** Durably sets the membership mark to a committed entry. */
+    void writeMembership(long index, long term);
+
+    /** Reads the stored origin of the log. Damage counts as no origin. */
+    OriginMark readOrigin();
+
+    /** Durably stores the origin, if there is room for it. */
+    void writeOrigin(OriginMark mark);
+
+    /** Reads the highest index that each other member has reported, by node id. Damaged records are left out and reported. */
+    Map<Integer, Long> readPeers(Consumer<Path> onDamage);
+
+    /** Stores the index of a member, after {@link #readPeers}. Unless the write is synced, a power cut may leave an earlier index. */
+    void writePeer(int peerId, long index, boolean isSynced) throws IOException;
+}
