@@ -195,7 +195,6 @@ class NodeFullDiskTest {
             run(cluster, () -> client.step(10_000, 64) >= 0 && kept.baseIndex() > 1_000);
             cluster.start(slowId);
             // The snapshot thread of this node does not run, so it receives no part of the snapshot.
-            final ReplicaParts slow = cluster.node(slowId).parts();
             final BooleanSupplier cycle = () -> cluster.doWorkWithout(slowId)
                             + cluster.node(slowId).host().dutyCycle().doWork()
                             + cluster.node(slowId).host().syncAgent().doWork()

@@ -51,7 +51,7 @@ public record SegmentReport(
     /**
      * Role of a segment in the log.
      *
-         */
+     */
     public enum State {
         /** The segment is before the start of the log, and waits to be reused or deleted. */
         LEFTOVER,
@@ -72,6 +72,6 @@ public record SegmentReport(
      * @param expected expected content
      * @param found content found
      * @param repairable true for damaged bytes; false for bytes that another node or another version wrote
-         */
+     */
     public record FoundDamage(long offset, String expected, String found, boolean repairable) {}
 }

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -48,9 +47,7 @@ class QueuedLogTest {
                 final Run run = new Run(seed, policy);
                 run.disk.duringForce(file -> {
                     stalled.add(file.getFileName().toString().replaceAll("\\d", ""));
-                    CompletableFuture.runAsync(run::cycle, dutyCycle)
-                            .orTimeout(1, TimeUnit.MINUTES)
-                            .join();
+                    assertThat(dutyCycle.submit(run::cycle)).succeedsWithin(1, TimeUnit.MINUTES);
                 });
                 run.until(300);
                 assertThat(run.sync.failure()).as("seed=%d", seed).isNull();
