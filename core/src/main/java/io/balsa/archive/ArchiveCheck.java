@@ -3,7 +3,7 @@ package io.balsa.archive;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
-import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.format.FrameReader;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;

@@ -6,7 +6,7 @@ import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.StorageException;
-import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.format.FrameReader;
 import java.io.IOException;
 import java.nio.file.Path;

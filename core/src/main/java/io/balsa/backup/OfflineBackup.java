@@ -2,7 +2,7 @@ package io.balsa.backup;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
-import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.directory.LogSalvage;
 import io.balsa.node.NodeRestore;
 import io.balsa.snapshot.SnapshotCopy;

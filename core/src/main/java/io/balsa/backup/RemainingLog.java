@@ -1,7 +1,7 @@
 package io.balsa.backup;
 
 import io.balsa.disk.Disk;
-import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.directory.EntryRun;
 import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.snapshot.SnapshotFile;

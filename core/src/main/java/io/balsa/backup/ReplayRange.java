@@ -4,7 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
-import io.balsa.log.directory.EntryConsumer;
+import io.balsa.log.EntryConsumer;
 import org.agrona.DirectBuffer;
 
 /**

@@ -1,6 +1,7 @@
 package io.balsa.log.directory;
 
 import io.balsa.disk.Disk;
+import io.balsa.log.EntryConsumer;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Objects;

@@ -6,6 +6,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentHeader;
 import io.balsa.log.format.SegmentImage;

@@ -1,4 +1,4 @@
-package io.balsa.log.directory;
+package io.balsa.log;
 
 import org.agrona.DirectBuffer;
 
