@@ -30,6 +30,7 @@ final class AdminRequests {
 
     private final int nodeId;
     private final Raft raft;
+    private final HandOver handOver;
     private final PublishedStatus status;
     private final MembershipRequests memberships;
     private final Newcomers newcomers;
@@ -56,9 +57,15 @@ final class AdminRequests {
             final WitnessRule witnessRule) {
         nodeId = config.nodeId();
         this.raft = raft;
+        handOver = new HandOver(raft);
         this.status = status;
         memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
         newcomers = new Newcomers(config, raft.status(), addresses);
+    }
+
+    /** Returns the hand-over, which operators share with the policies of the node. */
+    HandOver handOver() {
+        return handOver;
     }
 
     /** Requests a membership change; see {@link RaftNode#changeMembership}. */
@@ -165,7 +172,7 @@ final class AdminRequests {
     }
 
     private void begin(final int targetId, final CompletableFuture<Void> done) {
-        final int refusal = raft.transferLeadership(targetId);
+        final int refusal = handOver.start(HandOver.Reason.OPERATOR, targetId);
         if (refusal < 0) {
             done.completeExceptionally(ChangeException.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
         } else {

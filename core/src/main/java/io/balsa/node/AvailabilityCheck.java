@@ -70,10 +70,14 @@ final class AvailabilityCheck {
 
     void tick() {
         laterMembers.tick();
-        gracefulStop.tick(raft, requests);
-        impairedLeader.tick(raft, requests.isDiskFull(), apply.isAwaitingRestore());
-        preferredLeader.tick(raft);
-        stuckCommits.tick(raft);
+        final HandOver handOver = adminRequests.handOver();
+        if (gracefulStop.isAsked()) {
+            requests.close();
+            gracefulStop.tick(handOver);
+        }
+        stuckCommits.tick(handOver);
+        impairedLeader.tick(handOver, requests.isDiskFull(), apply.isAwaitingRestore());
+        preferredLeader.tick(handOver);
         missingLeader.tick(raft);
         requests.refuseWrites(stuckCommits.isStuck());
         adminRequests.tick(stuckCommits.isStuck());

@@ -148,9 +148,9 @@ final class ChangeRequests {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);
         if (targetId == nodeId
                 && raft.isLeader()
-                && GracefulStop.hasSuccessor(raft)
+                && adminRequests.handOver().hasSuccessor()
                 && adminRequests.leavesQuorum(removal)) {
-            GracefulStop.handOver(raft);
+            adminRequests.handOver().tryLeave();
             return CompletableFuture.failedFuture(
                     ChangeException.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
         }

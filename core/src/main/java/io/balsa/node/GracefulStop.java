@@ -1,8 +1,6 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
-import io.balsa.consensus.progress.Progress;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -42,17 +40,14 @@ final class GracefulStop {
         return done.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
-    void tick(final Raft raft, final ClientRequests requests) {
-        if (!isAsked()) {
-            return;
-        }
-        requests.close();
-        if (++elapsedTicks > patienceTicks || isDispensable(raft)) {
+    /** Handles a tick while the stop {@linkplain #isAsked is asked for}. */
+    void tick(final HandOver handOver) {
+        if (++elapsedTicks > patienceTicks || isDispensable(handOver)) {
             done.countDown();
         } else if (!isHandingOver) {
             // Start the leadership transfer only once. A second transfer could make a second follower start an
             // election, and the two would split the votes.
-            isHandingOver = handOver(raft);
+            isHandingOver = handOver.tryLeave();
         }
     }
 
@@ -61,48 +56,11 @@ final class GracefulStop {
      * entry of its own term. The reason is that in a cluster of two, the other node needs this node to win the election and to commit
      * earlier entries.
      */
-    private boolean isDispensable(final Raft raft) {
+    private boolean isDispensable(final HandOver handOver) {
+        final Raft raft = handOver.raft();
         if (raft.isLeader()) {
-            return !hasSuccessor(raft);
+            return !handOver.hasSuccessor();
         }
         return !isHandingOver || raft.status().termAt(raft.commitIndex()) == raft.term();
-    }
-
-    /** Returns whether another member can become leader. */
-    static boolean hasSuccessor(final Raft raft) {
-        final Membership membership = raft.membership();
-        for (int slot = 0; slot < membership.memberCount(); slot++) {
-            if (isSuccessor(raft, membership.memberAt(slot))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isSuccessor(final Raft raft, final int memberId) {
-        return raft.leaderId() != memberId
-                && raft.membership().isVoter(memberId)
-                && !raft.membership().isWitness(memberId);
-    }
-
-    /**
-     * Starts to transfer leadership to the follower with the most entries.
-     *
-     * @return false if the transfer did not start, for example because no follower has recently sent a message
-     */
-    static boolean handOver(final Raft raft) {
-        final Membership membership = raft.membership();
-        int bestId = 0;
-        long bestIndex = -1;
-        for (int slot = 0; slot < membership.memberCount(); slot++) {
-            final Progress progress = raft.status().progressAt(slot);
-            if (isSuccessor(raft, membership.memberAt(slot))
-                    && progress.isActive()
-                    && progress.matchIndex() > bestIndex) {
-                bestId = membership.memberAt(slot);
-                bestIndex = progress.matchIndex();
-            }
-        }
-        return bestId != 0 && raft.transferLeadership(bestId) == 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
 
 /**
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
@@ -62,7 +61,8 @@ final class ImpairedLeader {
      * @param isFull whether this node has rejected the last write because of its disk
      * @param isLoading whether this node is still loading its state
      */
-    void tick(final Raft raft, final boolean isFull, final boolean isLoading) {
+    void tick(final HandOver handOver, final boolean isFull, final boolean isLoading) {
+        final Raft raft = handOver.raft();
         final boolean hasLostOffice = wasLeading && !raft.isLeader();
         final boolean isElected =
                 !wasLeading && raft.isLeader() && !raft.status().campaignedByTransfer();
@@ -84,24 +84,11 @@ final class ImpairedLeader {
             keepTicks = Math.min(2 * keepTicks, LONG_REST * ticksBetween);
         }
         if ((isFull || isLoading) && wasLeading && restTicks < 0) {
-            askedId = successorOf(askedId == 0 ? nodeId : askedId, raft.membership());
+            askedId = handOver.nextAfter(askedId == 0 ? nodeId : askedId, HandOver.ALL);
             restTicks = ticksBetween;
             if (askedId != 0) {
-                raft.transferLeadership(askedId);
+                handOver.start(HandOver.Reason.IMPAIRED, askedId);
             }
         }
-    }
-
-    /** Returns the id of the next member after {@code memberId} that can be leader, 0 for none. */
-    private int successorOf(final int memberId, final Membership membership) {
-        final int count = membership.memberCount();
-        final int slot = Math.max(membership.slotOf(memberId), 0);
-        for (int i = 1; i <= count; i++) {
-            final int nextId = membership.memberAt((slot + i) % count);
-            if (nextId != nodeId && membership.isVoter(nextId) && !membership.isWitness(nextId)) {
-                return nextId;
-            }
-        }
-        return 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
 import java.util.function.IntPredicate;
@@ -62,15 +61,16 @@ final class PreferredLeader {
     }
 
     /** Handles a tick. */
-    void tick(final Raft raft) {
+    void tick(final HandOver handOver) {
+        final Raft raft = handOver.raft();
         ownTicks = raft.isLeader() ? ownTicks + 1 : 0;
         boolean isLedWell = false;
         for (final Successor successor : successors) {
             isLedWell |= raft.leaderId() == successor.nodeId;
             successor.judgeLastTransfer(isLedWell);
-            successor.watch(raft);
+            successor.watch(handOver);
             if (successor.isReady(raft) && raft.status().transferTargetId() == 0) {
-                successor.takeOver(raft);
+                successor.takeOver(handOver);
             }
         }
         lastCommitIndex = raft.commitIndex();
@@ -105,8 +105,11 @@ final class PreferredLeader {
             }
         }
 
-        void watch(final Raft raft) {
-            if (raft.leaderId() == nodeId || !isConnected.test(nodeId) || (knowsFollowers() && !isReplicating(raft))) {
+        void watch(final HandOver handOver) {
+            final Raft raft = handOver.raft();
+            if (raft.leaderId() == nodeId
+                    || !isConnected.test(nodeId)
+                    || (knowsFollowers() && !isReplicating(handOver))) {
                 steadyTicks = 0;
             } else if (!knowsFollowers() || hasAllEntries(raft)) {
                 steadyTicks++;
@@ -124,17 +127,14 @@ final class PreferredLeader {
                     && progress(raft).isActive();
         }
 
-        void takeOver(final Raft raft) {
+        void takeOver(final HandOver handOver) {
             steadyTicks = 0;
             waitTicks = Math.min(GROWTH * waitTicks, (long) LONGEST_WAIT * electionTicks);
-            raft.transferLeadership(nodeId);
+            handOver.start(HandOver.Reason.PREFERENCE, nodeId);
         }
 
-        private boolean isReplicating(final Raft raft) {
-            final Membership membership = raft.membership();
-            return membership.isVoter(nodeId)
-                    && !membership.isWitness(nodeId)
-                    && progress(raft).state() == ProgressState.REPLICATE;
+        private boolean isReplicating(final HandOver handOver) {
+            return handOver.canLead(nodeId) && progress(handOver.raft()).state() == ProgressState.REPLICATE;
         }
 
         private boolean hasAllEntries(final Raft raft) {

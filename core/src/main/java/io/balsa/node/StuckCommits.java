@@ -43,7 +43,7 @@ final class StuckCommits {
     private long heldEntries;
     private long ticks;
     private long heardMask;
-    private int askedSlot;
+    private int askedId;
     private boolean neededZones;
 
     /** @param syncTicks maximum duration of a sync in ticks, because commits wait for syncs; 0 for no limit */
@@ -59,7 +59,8 @@ final class StuckCommits {
     }
 
     /** Handles a tick. */
-    void tick(final Raft raft) {
+    void tick(final HandOver handOver) {
+        final Raft raft = handOver.raft();
         if (!raft.isLeader() || raft.lastIndex() == raft.commitIndex()) {
             ticks = 0;
             commitIndex = NONE;
@@ -82,13 +83,14 @@ final class StuckCommits {
         }
         // Repeat the search for a successor regularly, because other nodes may have come back.
         if (!lacksZone && (ticks - patienceTicks - 1) % hearingTicks == 0) {
-            final int successorId = successor(raft);
+            final int successorId = handOver.nextAfter(askedId, suitableMask(raft));
             // A leader that has committed an entry of its term is still useful, because it can answer queries.
             final boolean isUseless = raft.status().termAt(raft.commitIndex()) != raft.term();
             final boolean isDispensable = isUseless && isQuorum(raft.membership(), heardMask);
             heardMask = 0;
             if (successorId != 0) {
-                raft.transferWithoutTail(successorId);
+                askedId = successorId;
+                handOver.start(HandOver.Reason.STUCK_COMMITS, successorId);
             } else if (isDispensable) {
                 raft.stepDown();
             }
@@ -104,19 +106,13 @@ final class StuckCommits {
         return membership.needsTwoZones() && isQuorum(membership, holdingMask);
     }
 
-    /** Returns a voter that could win an election and then commit all of its own entries; 0 for none. Suitable voters take turns. */
-    private int successor(final Raft raft) {
-        final Membership membership = raft.membership();
-        final int count = membership.memberCount();
-        for (int i = 1; i <= count; i++) {
-            final int slot = (askedSlot + i) % count;
-            final int memberId = membership.memberAt(slot);
-            if ((heardMask & 1L << slot) != 0 && !membership.isWitness(memberId) && canCommit(raft, slot)) {
-                askedSlot = slot;
-                return memberId;
-            }
+    /** Returns the slots of the voters that could win an election, and then commit all of their own entries. */
+    private long suitableMask(final Raft raft) {
+        long mask = 0;
+        for (int slot = 0; slot < raft.membership().memberCount(); slot++) {
+            mask |= canCommit(raft, slot) ? 1L << slot : 0;
         }
-        return 0;
+        return mask & heardMask;
     }
 
     private boolean canCommit(final Raft raft, final int candidateSlot) {

@@ -81,7 +81,7 @@ class StuckCommitsTest {
 
     private void tick(final int times) {
         for (int i = 0; i < times; i++) {
-            stuckCommits.tick(raft);
+            stuckCommits.tick(new HandOver(raft));
         }
     }
 
@@ -185,7 +185,7 @@ class StuckCommitsTest {
             for (int nodeId = 2; nodeId <= 5; nodeId++) {
                 ofFive.onAppendReply(nodeId, ofFive.term(), false, storedIndexes[nodeId], 0, 0, 0);
             }
-            stuckCommits.tick(ofFive);
+            stuckCommits.tick(new HandOver(ofFive));
         }
         ofFive.drain(output);
 
@@ -207,7 +207,7 @@ class StuckCommitsTest {
 
         for (int index = 1; index <= PATIENCE_TICKS; index++) {
             restarted.onAppendReply(2, restarted.term(), false, index, 0, 0, 0);
-            stuckCommits.tick(restarted);
+            stuckCommits.tick(new HandOver(restarted));
         }
 
         assertThat(restarted.commitIndex()).isZero();
