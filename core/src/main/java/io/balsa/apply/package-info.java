@@ -67,7 +67,7 @@
  *                 as version 0                    as version 1, on every node
  * </pre>
  *
- * <p>The leader appends that entry as soon as all members can apply the version ({@code io.balsa.node.CommandVersions}). The state machine
+ * <p>The leader appends that entry as soon as all members can apply the version ({@code io.balsa.node.replica.requests.CommandVersions}). The state machine
  * reads the version from each command and does not store it. Snapshots contain the active version.
  *
  * <p>The active version may be too new for a node, for example after the node was downgraded. The node then stops at the version entry or
@@ -84,7 +84,7 @@
  * </pre>
  *
  * <p>The leader appends a time entry before it appends commands, but at most once per duty cycle and at most once per
- * millisecond. It also appends a time entry when a timer is due ({@code io.balsa.node.LeaderClock}). An entry with an
+ * millisecond. It also appends a time entry when a timer is due ({@code io.balsa.node.replica.requests.LeaderClock}). An entry with an
  * earlier time than the current one has no effect. The node processes expired timers one by one, like commands. So it
  * still handles messages from other members while many timers expire.
  *

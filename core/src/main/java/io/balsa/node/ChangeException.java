@@ -18,7 +18,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /** The change was rejected. */
-    static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
+    public static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
         return new ChangeException(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
     }
 
@@ -39,12 +39,13 @@ public final class ChangeException extends RuntimeException {
     }
 
     /** The change was rejected. The text in {@code details} ends with advice for the operator. */
-    static ChangeException explained(final String what, final int nodeId, final int refusal, final String details) {
+    public static ChangeException explained(
+            final String what, final int nodeId, final int refusal, final String details) {
         return new ChangeException(head(what, nodeId, refusal) + ", " + details, refusal);
     }
 
     /** The change was rejected because a new voter is not connected. */
-    static ChangeException absent(final String what, final int nodeId, final int absentId) {
+    public static ChangeException absent(final String what, final int nodeId, final int absentId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.NOT_CONNECTED) + ", absentId=" + absentId
                         + "; start that node first, then add it",
@@ -56,7 +57,7 @@ public final class ChangeException extends RuntimeException {
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
      */
-    static ChangeException needed(final String what, final int nodeId, final int refusal, final int neededId) {
+    public static ChangeException needed(final String what, final int nodeId, final int refusal, final int neededId) {
         return new ChangeException(
                 head(what, nodeId, refusal) + ", neededId=" + neededId
                         + "; the remaining voters would have no majority without that node: "
@@ -66,7 +67,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /** The change was rejected because a new node cannot apply the active command version. */
-    static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
+    public static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.TOO_OLD) + ", tooOldId="
                         + tooOldId + "; start that node with the release that the others run,"
@@ -79,7 +80,8 @@ public final class ChangeException extends RuntimeException {
      *
      * @param isNeeded whether the cluster already requires two zones for each commit
      */
-    static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
+    public static ChangeException zones(
+            final String what, final int nodeId, final boolean isNeeded, final String zones) {
         return new ChangeException(
                 head(what, nodeId, Refusal.ZONES) + ", zone by node="
                         + zones
@@ -92,7 +94,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /** The change has failed because another change has removed the new voter. */
-    static ChangeException overruled(final String what, final int nodeId) {
+    public static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(
                 what + " refused by node " + nodeId
                         + ": reason=another change has removed the new voter;"
@@ -101,14 +103,14 @@ public final class ChangeException extends RuntimeException {
     }
 
     /** The request was rejected because the node has stopped. */
-    static ChangeException stopped(final int nodeId) {
+    public static ChangeException stopped(final int nodeId) {
         return new ChangeException(
                 "request refused by node " + nodeId + ": reason=the node has stopped; ask the current leader",
                 Refusal.NOT_LEADER);
     }
 
     /** The outcome is unknown: the change is in the log, but a later leader may still remove it. */
-    static ChangeException unknown(final String what, final int nodeId, final String why) {
+    public static ChangeException unknown(final String what, final int nodeId, final String why) {
         return new ChangeException(
                 what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why
                         + "; check the leader and the members in the status of the cluster",

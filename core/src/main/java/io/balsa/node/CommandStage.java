@@ -30,7 +30,7 @@ public enum CommandStage {
     }
 
     /** Returns the offset of this stage's timestamp within a recorded sample, in bytes. */
-    int offset() {
+    public int offset() {
         return offset;
     }
 }

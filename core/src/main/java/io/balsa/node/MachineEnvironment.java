@@ -19,6 +19,7 @@ import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
 import io.balsa.network.tcp.TcpSettings;
 import io.balsa.network.tcp.TcpTransport;
+import io.balsa.node.events.NodeEvents;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.tls.TlsConfig;

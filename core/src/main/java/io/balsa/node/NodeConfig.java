@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.Announcement;
+import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.tls.TlsConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -155,8 +156,7 @@ public final class NodeConfig {
     }
 
     /** Returns the entry of a node in {@link #members}, or null. */
-    @Nullable
-    Member member(final int memberId) {
+    public @Nullable Member member(final int memberId) {
         return find(members, memberId);
     }
 
@@ -168,7 +168,7 @@ public final class NodeConfig {
     }
 
     /** Returns whether this node announces its address to the other members. */
-    boolean isAdvertised() {
+    public boolean isAdvertised() {
         return isAdvertised;
     }
 

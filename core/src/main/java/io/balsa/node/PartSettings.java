@@ -5,6 +5,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.peers.IndexReportHandler;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.SnapshotPublisher;
@@ -14,14 +15,14 @@ import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
 /** Derives the settings of each part of a node from the node's settings. */
-final class PartSettings {
+public final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
 
     private PartSettings() {}
 
     /** Returns the initial memory for stored replies in bytes: one short reply per command that can be in progress, up to a limit. */
-    static long initialReplyBytes(final NodeConfig config) {
+    public static long initialReplyBytes(final NodeConfig config) {
         final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
         return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
     }
@@ -30,12 +31,12 @@ final class PartSettings {
      * Returns the versions of the peer protocol that the node uses. If {@code peer.version} is set to an older version, the node uses no
      * newer version than that.
      */
-    static ProtocolVersions versions(final NodeConfig config) {
+    public static ProtocolVersions versions(final NodeConfig config) {
         return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
     }
 
     /** Returns whether {@code peer.version} lets the node use a feature. */
-    static boolean uses(final NodeConfig config, final Feature feature) {
+    public static boolean uses(final NodeConfig config, final Feature feature) {
         return feature.isIn(versions(config).newest());
     }
 
@@ -43,7 +44,7 @@ final class PartSettings {
      * Returns the newest command version that the node supports. The result is 0 if {@code peer.version} selects an old protocol version
      * that does not support command versions.
      */
-    static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
+    public static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
         if (config.isOn(NodeSetting.WITNESS)) {
             return IndexReportHandler.WITNESS;
         }
@@ -53,7 +54,7 @@ final class PartSettings {
     }
 
     /** Returns the minimum election timeout. The maximum is twice as long. */
-    static long electionTimeoutNs(final NodeConfig config) {
+    public static long electionTimeoutNs(final NodeConfig config) {
         return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
     }
 
@@ -69,11 +70,11 @@ final class PartSettings {
     }
 
     /** Returns the limit for append messages. A follower whose log cannot grow may never have room for a longer message. */
-    static int maxAppendBytes(final NodeConfig config) {
+    public static int maxAppendBytes(final NodeConfig config) {
         return Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config));
     }
 
-    static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
+    public static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
         return new SnapshotPolicy(
                 config.nodeId(),
                 config.get(NodeSetting.SNAPSHOT_ENTRIES),
@@ -88,7 +89,7 @@ final class PartSettings {
                 config.isOn(NodeSetting.WITNESS));
     }
 
-    static int maxMessageLength(final NodeConfig config) {
+    public static int maxMessageLength(final NodeConfig config) {
         return maxMessageLength(
                 config.getInt(NodeSetting.APPEND_MAX_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
     }
@@ -101,7 +102,7 @@ final class PartSettings {
                 SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
     }
 
-    static RaftConfig raftConfig(final NodeConfig config, final Environment environment) {
+    public static RaftConfig raftConfig(final NodeConfig config, final Environment environment) {
         return RaftConfig.builder(config.nodeId())
                 .ticks(config.getInt(NodeSetting.ELECTION_TICKS), config.getInt(NodeSetting.HEARTBEAT_TICKS))
                 .maxEntriesPerAppend(config.getInt(NodeSetting.APPEND_MAX_ENTRIES))

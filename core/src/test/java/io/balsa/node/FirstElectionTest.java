@@ -9,6 +9,8 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.node.replica.LaterMembers;
+import io.balsa.node.replica.leadership.LeadershipNotice;
 import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.RaftStatus;
+import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

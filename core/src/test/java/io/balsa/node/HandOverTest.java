@@ -3,7 +3,8 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.Refusal;
-import io.balsa.node.HandOver.Reason;
+import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.leadership.HandOver.Reason;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -9,6 +9,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.monitoring.Metric;
+import io.balsa.node.host.NodeArchive;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;

@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.node.host.Host;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;

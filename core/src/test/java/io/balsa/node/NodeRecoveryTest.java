@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
+import io.balsa.node.replica.NodeRecovery;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.testing.Thorough;
 import java.io.IOException;

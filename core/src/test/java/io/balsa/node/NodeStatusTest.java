@@ -7,6 +7,8 @@ import io.balsa.client.StatusReport;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.node.host.HostThreads;
+import io.balsa.node.status.PublishedStatus;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;

@@ -11,6 +11,8 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.leadership.StuckCommits;
 import io.balsa.testing.QuietNodes;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,0 +1,295 @@
+package io.balsa.node.host;
+
+import io.balsa.client.ClientPort;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.PartSettings;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.members.Addresses;
+import io.balsa.node.replica.peers.AnnouncementHandler;
+import io.balsa.node.replica.peers.AnnouncementPublisher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates the {@link AddressBook} among the members, and decides which nodes this node stays connected to. These nodes are its peers.
+ *
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A node becomes a <em>guest</em> in any of three
+ * ways: it introduces itself, another node lists it as a member, or it is removed from the membership. For example, a guest may be waiting
+ * to be added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
+ * {@value #GUEST_MS} ms.
+ *
+ * <p>This node sends all announcements to a peer when the peer connects, and again whenever the announcements or the membership change.
+ *
+ * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
+ */
+public final class AddressExchange implements Addresses, AnnouncementHandler {
+    static final int GUEST_MS = 10_000;
+
+    /**
+     * Minimum time between two announcements that correct the address of this node. Without this pause, two processes with the same node id
+     * would overwrite each other's address as fast as they can.
+     */
+    private static final int RIVAL_MS = 1_000;
+
+    private static final int UNTOLD = -1;
+
+    private static final class Peer {
+        private final int nodeId;
+        /** Value of {@link AddressBook#changeCount} when the announcements were last sent on the current connection. */
+        private int toldChange = UNTOLD;
+
+        private boolean isGuest;
+        private int disconnectedTicks;
+
+        Peer(final int nodeId) {
+            this.nodeId = nodeId;
+        }
+    }
+
+    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients, RaftStatus raft) {}
+
+    private final NodeConfig config;
+    private final AddressFile file;
+    private final Consumer<List<Member>> onMembers;
+    private final AddressBook book;
+    private final int guestTicks;
+    private final int rivalTicks;
+    private final List<Peer> peers = new ArrayList<>();
+
+    private @Nullable Ports ports;
+    private Membership membership;
+    private boolean hasNewGuest;
+    private int storedChange;
+    private int ticksSinceRival;
+    private @Nullable Announcement reportedRival;
+    private volatile List<Member> known;
+    private volatile int[] nodeIds = {};
+
+    /** @param onMembers receives the addresses of the current members after each change */
+    AddressExchange(
+            final NodeConfig config,
+            final Membership membership,
+            final AddressFile file,
+            final Consumer<List<Member>> onMembers) {
+        this.config = config;
+        this.file = file;
+        this.onMembers = onMembers;
+        guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
+        rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
+        ticksSinceRival = rivalTicks;
+        this.membership = membership;
+        book = new AddressBook(config, file.read(), nodeId -> peer(nodeId) != null || isRegular(nodeId));
+        known = config.members();
+    }
+
+    /** Sets the transport and the client port, to which this class passes the addresses. Called before the first duty cycle. */
+    void connect(final Transport transport, final ClientPort clients, final RaftStatus raft) {
+        ports = new Ports(transport, new AnnouncementPublisher(transport, Replica.GROUP_ID), clients, raft);
+        update();
+    }
+
+    @Override
+    public List<Member> members() {
+        return known;
+    }
+
+    @Override
+    public int[] nodeIds() {
+        return nodeIds;
+    }
+
+    @Override
+    public int highestId() {
+        return book.nodeIds().max().orElse(0);
+    }
+
+    @Override
+    public void reserve(final int nodeId) {
+        book.reserve(nodeId);
+        update();
+    }
+
+    @Override
+    public boolean isTooOld(final int nodeId) {
+        final int version = nodeId == config.nodeId()
+                ? PartSettings.versions(config).newest()
+                : Objects.requireNonNull(ports).transport().version(nodeId);
+        return version != ProtocolVersions.NONE && !Feature.ANNOUNCEMENTS.isIn(version);
+    }
+
+    void tick() {
+        final Ports open = Objects.requireNonNull(ports);
+        answerRival();
+        boolean isChanged =
+                hasNewGuest || !open.raft().membership().equals(membership) || book.changeCount() != storedChange;
+        for (int i = peers.size() - 1; i >= 0; i--) {
+            final Peer peer = peers.get(i);
+            final int version = open.transport().version(peer.nodeId);
+            if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
+                tell(open.publisher(), peer);
+            }
+            peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
+            if (peer.disconnectedTicks > guestTicks) {
+                peers.remove(i);
+                isChanged = true;
+            }
+        }
+        if (isChanged) {
+            update();
+        }
+    }
+
+    private void tell(final AnnouncementPublisher publisher, final Peer peer) {
+        if (book.toPassOn(membership::contains).stream()
+                .allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
+            peer.toldChange = book.changeCount();
+        }
+    }
+
+    private void answerRival() {
+        if (ticksSinceRival < rivalTicks) {
+            ticksSinceRival++;
+            return;
+        }
+        final Announcement rival = book.answerRival();
+        if (rival != null) {
+            ticksSinceRival = 0;
+            if (reportedRival == null || !reportedRival.address().equals(rival.address())) {
+                NodeEvents.otherAddressAnnounced(config.self(), rival.address(), book.own() != null);
+            }
+            reportedRival = rival;
+        }
+    }
+
+    /** Passes the current peers and addresses to all parts that need them. */
+    private void update() {
+        final Ports open = Objects.requireNonNull(ports);
+        hasNewGuest = false;
+        if (!open.raft().membership().equals(membership)) {
+            membership = open.raft().membership();
+            peers.forEach(peer -> peer.toldChange = UNTOLD);
+        }
+        IntStream.of(membership.learners()).forEach(book::reserve);
+        book.nodeIds().filter(this::isRegular).forEach(this::admit);
+        peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));
+        final List<Member> before = known;
+        final List<Member> now = book.nodeIds()
+                .filter(nodeId -> nodeId == config.nodeId() || peer(nodeId) != null)
+                .mapToObj(book::find)
+                .filter(Objects::nonNull)
+                .toList();
+        now.stream()
+                .filter(member -> !before.contains(member))
+                .forEach(member -> NodeEvents.addressLearned(config.nodeId(), member));
+        known = now;
+        nodeIds = now.stream().mapToInt(Member::nodeId).toArray();
+        open.transport().setPeers(now.stream().map(Member::peerAddress).toList());
+        final Announcement own = book.own();
+        if (own != null && own.address().equals(config.self().address())) {
+            open.transport().introduce(own);
+        }
+        open.clients().setMembers(clientAddresses(now, membership), membership::contains);
+        onMembers.accept(now.stream()
+                .filter(member -> membership.contains(member.nodeId()))
+                .toList());
+        if (storedChange != book.changeCount()) {
+            storedChange = book.changeCount();
+            file.write(book.announcements());
+        }
+    }
+
+    /** Returns the addresses by node id, with an empty text for a member whose address is not known. */
+    private static Map<Integer, String> clientAddresses(final List<Member> nodes, final Membership membership) {
+        final Map<Integer, String> addresses = new HashMap<>();
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            addresses.put(membership.memberAt(slot), "");
+        }
+        nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
+        return addresses;
+    }
+
+    /**
+     * Returns whether a node is a regular peer, as opposed to a guest. While this node waits to be added, it does not know the current
+     * membership. All nodes in the address book are then regular peers, because each of them may be the leader.
+     */
+    private boolean isRegular(final int nodeId) {
+        return membership.contains(nodeId) || config.member(nodeId) != null || !membership.contains(config.nodeId());
+    }
+
+    private void admit(final int nodeId) {
+        final Peer peer = peer(nodeId);
+        if (peer != null) {
+            peer.disconnectedTicks = 0;
+        } else if (nodeId != config.nodeId()) {
+            peers.add(new Peer(nodeId));
+        }
+    }
+
+    private @Nullable Peer peer(final int nodeId) {
+        for (int i = 0; i < peers.size(); i++) {
+            if (peers.get(i).nodeId == nodeId) {
+                return peers.get(i);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        final Peer peer = peer(peerId);
+        if (peer != null) {
+            peer.toldChange = UNTOLD;
+        }
+    }
+
+    @Override
+    public boolean onAnnouncement(final Announcement announcement) {
+        final int nodeId = announcement.nodeId();
+        final boolean isSilent = announcement.generation() == Announcement.FROM_SETTINGS;
+        if (AddressBook.memberOf(announcement) == null) {
+            final boolean isReserved = isSilent && announcement.address().equals(AddressBook.UNKNOWN);
+            if (isReserved) {
+                book.reserve(nodeId);
+            }
+            return isReserved;
+        }
+        book.merge(announcement);
+        // A member that announces no address never connects to introduce itself. Accept it as a guest peer anyway: it
+        // may be the leader, and this node must learn the membership from the leader.
+        if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
+            admit(nodeId);
+            hasNewGuest = true;
+        }
+        return true;
+    }
+
+    /** Makes the sender a peer at once, because its handshake (Hello) may follow immediately. */
+    @Override
+    public boolean onIntroduction(final Announcement announcement) {
+        final int nodeId = announcement.nodeId();
+        if (nodeId == config.nodeId() || AddressBook.memberOf(announcement) == null) {
+            return false;
+        }
+        book.mergeFirstHand(announcement);
+        if (book.find(nodeId) != null) {
+            admit(nodeId);
+            update();
+        }
+        return true;
+    }
+}

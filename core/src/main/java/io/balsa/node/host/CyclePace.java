@@ -1,0 +1,101 @@
+package io.balsa.node.host;
+
+import io.balsa.node.Arrivals;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.ThreadingMode;
+import io.balsa.node.events.FlightEvents;
+import io.balsa.node.replica.leadership.LeadershipNotice;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Decides when the next duty cycle begins, and whether a tick is due in it.
+ *
+ * <p>After a cycle without work, the thread waits in the selector. It wakes up for an input, for work from another thread, or for the next
+ * tick. So an idle node uses no CPU core, but still handles each message at once. If there are free cores, {@link NodeSetting#IDLE_SPIN_US}
+ * lets the thread spin for some time before it waits in the selector.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class CyclePace {
+    private final int nodeId;
+    private final NanoClock clock;
+    private final Arrivals arrivals;
+    private final TickSource ticks;
+    private final boolean waitsWhenIdle;
+    private final long spinNs;
+
+    private boolean wasIdle;
+    private long idleSinceNs;
+    private long cycleStartNs;
+
+    CyclePace(final NodeConfig config, final NanoClock clock, final Arrivals arrivals) {
+        nodeId = config.nodeId();
+        this.clock = clock;
+        this.arrivals = arrivals;
+        ticks = new TickSource(LeadershipNotice.tickNs(config), clock.nanoTime());
+        waitsWhenIdle = config.threadingMode() != ThreadingMode.INVOKER;
+        spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
+    }
+
+    /** Returns whether a tick is due. If so, schedules the next tick. */
+    boolean takeTick(final long nowNs) {
+        return ticks.take(nowNs);
+    }
+
+    /** See {@link TickSource#missedTicks}. */
+    long missedTicks() {
+        return ticks.missedTicks();
+    }
+
+    /** Returns whether the last cycle had no work. */
+    boolean wasIdle() {
+        return wasIdle;
+    }
+
+    /**
+     * Reads the inputs. If the last cycle had no work, waits for inputs first.
+     *
+     * @param isPending whether another thread has new work for the cycle; if so, this method does not wait
+     */
+    int takeInArrivals(final BooleanSupplier isPending) {
+        if (!wasIdle || !waitsWhenIdle || spins()) {
+            return arrivals.poll();
+        }
+        arrivals.prepareToWait();
+        if (isPending.getAsBoolean()) {
+            arrivals.cancelWait();
+            return arrivals.poll();
+        }
+        return arrivals.await(untilNextTickNs());
+    }
+
+    /** Returns the start time of this cycle in nanoseconds. If the previous cycle took too long, reports a stall to the Flight Recorder. */
+    long beginCycle() {
+        final long nowNs = clock.nanoTime();
+        if (!wasIdle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {
+            FlightEvents.stalled(nodeId, "cycle", nowNs - cycleStartNs);
+        }
+        cycleStartNs = nowNs;
+        return nowNs;
+    }
+
+    void endCycle(final int workCount) {
+        if (workCount == 0 && !wasIdle && spinNs > 0) {
+            idleSinceNs = clock.nanoTime();
+        }
+        wasIdle = workCount == 0;
+    }
+
+    /** Returns the nanoseconds from now until the next tick, at least 0. */
+    long untilNextTickNs() {
+        return ticks.untilNextNs(clock.nanoTime());
+    }
+
+    /** Returns whether the thread spins instead of blocking. The thread spins only for {@code spinNs} after its last work. */
+    private boolean spins() {
+        return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
+    }
+}

@@ -1,0 +1,146 @@
+package io.balsa.node.host;
+
+import io.balsa.disk.StorageException;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.ThreadingMode;
+import io.balsa.node.events.FlightEvents;
+import io.balsa.node.replica.Replica;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Connects the duty cycle with the disk work of a node. Other threads do this work, except with {@link ThreadingMode#SHARED_INLINE_SYNC}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class DiskWork {
+    private final int nodeId;
+    private final NanoClock clock;
+    private final Replica replica;
+    private final LogSyncAgent sync;
+    private final Agent otherWork;
+    private final long syncStallNs;
+    private final boolean worksInline;
+    private long persistedSequence;
+    private long slowSyncNs;
+
+    /** @param otherWork all disk work except syncs */
+    DiskWork(
+            final NodeConfig config,
+            final NanoClock clock,
+            final Replica replica,
+            final LogSyncAgent sync,
+            final Agent otherWork) {
+        nodeId = config.nodeId();
+        this.clock = clock;
+        this.replica = replica;
+        this.sync = sync;
+        this.otherWork = otherWork;
+        syncStallNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS));
+        worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
+    }
+
+    /** Returns whether there is a completed sync that the core does not know of yet. */
+    boolean isPending() {
+        return sync.completedSequence() != persistedSequence;
+    }
+
+    /** Reports completed syncs to the core. */
+    int takeInSyncs() {
+        final Throwable failure = sync.failure();
+        if (failure != null) {
+            throw new SyncFailedException(failure);
+        }
+        final long completed = sync.completedSequence();
+        if (completed == persistedSequence) {
+            return 0;
+        }
+        persistedSequence = completed;
+        noteSlowSyncs();
+        replica.onPersisted(completed);
+        return 1;
+    }
+
+    private void noteSlowSyncs() {
+        final long newestSlowSyncNs = sync.slowSyncNs();
+        if (newestSlowSyncNs - slowSyncNs >= FlightEvents.STALL_NS) {
+            FlightEvents.stalled(nodeId, "sync", newestSlowSyncNs - slowSyncNs);
+        }
+        slowSyncNs = newestSlowSyncNs;
+    }
+
+    /** Starts the requested sync. The sync runs on this thread if waking the sync thread would take longer than the sync itself. */
+    void startSync() {
+        if (sync.isShort()) {
+            sync.doWork();
+        } else {
+            sync.wake();
+        }
+    }
+
+    void tick(final long nowNs) {
+        final long syncStartNs = sync.syncStartNs();
+        if (syncStartNs != 0) {
+            checkSyncTime(nowNs - syncStartNs);
+        }
+    }
+
+    private void checkSyncTime(final long forNs) {
+        if (syncStallNs > 0 && forNs > syncStallNs) {
+            replica.onSyncStalled(forNs);
+        }
+    }
+
+    /**
+     * Does the disk work on this thread, if the node has no disk threads. A slow sync blocks this cycle, so the node can check only
+     * afterwards whether the sync took too long.
+     */
+    int doWorkInline() {
+        if (!worksInline) {
+            return 0;
+        }
+        final long startNs = clock.nanoTime();
+        final int work = doWork();
+        checkSyncTime(clock.nanoTime() - startNs);
+        return work;
+    }
+
+    /** Shows the counts of syncs to other threads. */
+    void publish() {
+        replica.parts().status().update(sync);
+    }
+
+    private int doWork() {
+        try {
+            return sync.doWork() + otherWork.doWork();
+        } catch (final Exception e) {
+            throw new IllegalStateException("disk work failed: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Stops the disk work if it runs on this thread. This closes its files, and releases any view of the state that is open for a snapshot.
+     * Call this method before the state machine is closed.
+     */
+    void close() {
+        if (worksInline) {
+            CloseHelper.quietClose(otherWork::onClose);
+        }
+    }
+
+    /** The log could not be synced. This stops the node. */
+    private static final class SyncFailedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        SyncFailedException(final Throwable cause) {
+            super(
+                    "the log could not be synced, so the node cannot acknowledge anything any more: "
+                            + (cause instanceof StorageException ? cause.getMessage() : cause),
+                    cause);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.balsa.node.host;
+
+import io.balsa.network.Transport;
+import io.balsa.node.replica.Replica;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only loop of a host. {@link #cycle} shows the order of the steps.
+ *
+ * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
+ * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
+ *
+ * <p>Threading: one thread. Errors: any exception ends the agent with an {@link AgentTerminationException}.
+ */
+public final class DutyCycle implements Agent {
+    private final CyclePace pace;
+    private final Transport peers;
+    private final AddressExchange addresses;
+    private final ClientTraffic clients;
+    private final DiskWork disk;
+    private final Replica replica;
+    private final BooleanSupplier isPending;
+
+    private volatile @Nullable Throwable stopReason;
+
+    DutyCycle(
+            final CyclePace pace,
+            final Transport peers,
+            final AddressExchange addresses,
+            final ClientTraffic clients,
+            final DiskWork disk,
+            final Replica replica) {
+        this.pace = pace;
+        this.peers = peers;
+        this.addresses = addresses;
+        this.clients = clients;
+        this.disk = disk;
+        this.replica = replica;
+        isPending = () -> disk.isPending() || clients.isPending() || replica.isPending();
+    }
+
+    @Override
+    public String roleName() {
+        return "consensus";
+    }
+
+    @Override
+    public int doWork() {
+        final Throwable reason = stopReason;
+        if (reason != null) {
+            throw new AgentTerminationException(reason);
+        }
+        try {
+            final int workCount = cycle();
+            pace.endCycle(workCount);
+            return workCount;
+        } catch (final RuntimeException | Error e) {
+            throw new AgentTerminationException(e);
+        }
+    }
+
+    private int cycle() {
+        // Inputs
+        int work = pace.takeInArrivals(isPending) + clients.receive();
+        final long nowNs = pace.beginCycle();
+        replica.compareExceptions();
+        work += peers.doWork(nowNs);
+        work += clients.submit(replica, nowNs, pace.wasIdle());
+        work += disk.takeInSyncs();
+        work += takeInTime(nowNs);
+
+        // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
+        // commit waits for the followers, so they should get the entries as early as possible.
+        work += replica.drain(nowNs);
+        disk.startSync();
+        work += replica.apply();
+        work += clients.answer(nowNs);
+        replica.onAnswersSent();
+        work += disk.doWorkInline();
+        replica.publish();
+        disk.publish();
+        return work;
+    }
+
+    private int takeInTime(final long nowNs) {
+        if (!pace.takeTick(nowNs)) {
+            return 0;
+        }
+        replica.tick(nowNs, pace.missedTicks());
+        addresses.tick();
+        disk.tick(nowNs);
+        return 1;
+    }
+
+    /**
+     * Ends the duty cycle. This method also runs directly after a fatal error, so open requests fail without waiting for the node to be
+     * closed.
+     */
+    @Override
+    public void onClose() {
+        replica.close();
+        clients.close();
+        disk.close();
+    }
+
+    /**
+     * Stops this agent after another agent of the node has failed. The node then sends no more votes or acknowledgements. Any thread may
+     * call this.
+     */
+    public void stop(final Throwable reason) {
+        stopReason = reason;
+    }
+
+    /** Returns the error that has stopped the node, or null. Any thread may call this. */
+    @Nullable
+    Throwable stopReason() {
+        return stopReason;
+    }
+
+    /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */
+    public long untilNextTickNs() {
+        return pace.untilNextTickNs();
+    }
+}

@@ -1,0 +1,89 @@
+package io.balsa.node.host;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
+
+/**
+ * The agents of a node without threads ({@link io.balsa.node.ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
+ * separately.
+ *
+ * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. An agent that has ended does
+ * nothing. Errors go to the same handlers as in the other threading modes.
+ */
+public final class InvokedAgents implements AutoCloseable {
+    private final AgentInvoker consensus;
+    private final AgentInvoker sync;
+    private final AgentInvoker disk;
+    private final Queue<Runnable> afterCycle = new ConcurrentLinkedQueue<>();
+    /** Guarded by the lock of this object. */
+    private boolean isInCycle;
+
+    InvokedAgents(final Host host, final ErrorHandler onError, final ErrorHandler onDiskError) {
+        consensus = new AgentInvoker(onError, null, host.dutyCycle());
+        sync = new AgentInvoker(onError, null, host.syncAgent());
+        disk = new AgentInvoker(onDiskError, null, host.diskAgent());
+    }
+
+    void start() {
+        consensus.start();
+        sync.start();
+        disk.start();
+    }
+
+    /** Runs each agent once. Returns the amount of work done. */
+    public int invoke() {
+        try {
+            return cycle();
+        } finally {
+            for (Runnable work = afterCycle.poll(); work != null; work = afterCycle.poll()) {
+                work.run();
+            }
+        }
+    }
+
+    private synchronized int cycle() {
+        isInCycle = true;
+        try {
+            return consensus.invoke() + sync.invoke() + disk.invoke();
+        } finally {
+            isInCycle = false;
+        }
+    }
+
+    /**
+     * Runs work that may close the node. If the caller is inside {@link #invoke}, the work runs at the end of that call. If the work ran
+     * earlier, the rest of the cycle would use a closed log and a closed state machine.
+     */
+    void runOutsideCycle(final Runnable work) {
+        if (Thread.holdsLock(this) && isInCycle) {
+            afterCycle.add(work);
+        } else {
+            work.run();
+        }
+    }
+
+    /** Returns the agent for the duty cycle. */
+    public AgentInvoker consensus() {
+        return consensus;
+    }
+
+    /** Returns the agent that syncs the log. */
+    public AgentInvoker sync() {
+        return sync;
+    }
+
+    /** Returns the agent for snapshots and all other disk work except syncs. */
+    public AgentInvoker disk() {
+        return disk;
+    }
+
+    /** Ends the agents. If another thread is running them, waits for the end of its cycle. */
+    @Override
+    public synchronized void close() {
+        consensus.close();
+        sync.close();
+        disk.close();
+    }
+}

@@ -1,0 +1,266 @@
+package io.balsa.node.host;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.call.ServiceCall;
+import io.balsa.client.GatewayCounters;
+import io.balsa.consensus.Role;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.monitoring.Metric;
+import io.balsa.monitoring.TimeHistogram;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.status.NodeCounters;
+import io.balsa.node.status.ProgressTimes;
+import io.balsa.statemachine.StateMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Lists the metrics of a node, with their names and help texts. All exporters use this list.
+ *
+ * <p>Threading: any thread may read the listed metrics.
+ */
+final class NodeMetrics {
+    private static final double NS_PER_SECOND = 1e9;
+
+    private final List<Metric> all = new ArrayList<>();
+
+    private NodeMetrics() {}
+
+    static List<Metric> of(
+            final NodeStatus status,
+            final NodeCounters counters,
+            final GatewayCounters clients,
+            final NetworkCounters peers,
+            final ApplyAgent apply,
+            final LogSyncAgent sync,
+            final ProgressTimes progress,
+            final ClientTraffic traffic,
+            final BlockedCalls blocked,
+            final NodeArchive archive,
+            final LongSupplier freeDiskBytes) {
+        final NodeMetrics metrics = new NodeMetrics();
+        metrics.addCluster(status, counters);
+        metrics.addRequests(apply, progress, traffic);
+        metrics.addService(apply, blocked);
+        metrics.addStorage(status, sync, freeDiskBytes);
+        metrics.addArchive(archive);
+        metrics.addClients(clients);
+        metrics.addPeers(peers);
+        metrics.addProcess(status);
+        return List.copyOf(metrics.all);
+    }
+
+    private void addCluster(final NodeStatus status, final NodeCounters counters) {
+        gauge(
+                "balsa_is_leader",
+                "1 if this node is the leader, otherwise 0. The sum over all nodes of a cluster is normally 1.",
+                () -> status.role() == Role.LEADER ? 1 : 0);
+        gauge(
+                "balsa_leader_id",
+                "Id of the leader that this node knows, 0 for none. Without a leader, the cluster accepts no writes.",
+                status::leaderId);
+        gauge("balsa_term", "Current term. Each election starts a new one.", status::term);
+        counter(
+                "balsa_role_changes_total",
+                "How often the role, the term or the leader of this node has changed. Frequent changes mean that the"
+                        + " leader or the network is too slow.",
+                counters::roleChanges);
+        counter(
+                "balsa_elections_won_total",
+                "How often this node has become the leader since its start.",
+                counters::termsLed);
+        gauge("balsa_voters", "Number of members that vote. A majority of them must run.", () -> status.membership()
+                .voters()
+                .length);
+        gauge("balsa_last_index", "Index of the last entry in the log of this node.", status::lastIndex);
+        gauge(
+                "balsa_commit_index",
+                "Index of the last entry that this node knows to be committed.",
+                status::commitIndex);
+        gauge("balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
+        gauge(
+                "balsa_state_age_seconds",
+                "Time since this node was last up to date, with all committed entries applied."
+                        + " A few milliseconds are normal."
+                        + " It grows while the node catches up, and while it knows no leader.",
+                () -> status.stateAgeNs() / NS_PER_SECOND);
+        gauge(
+                "balsa_state_differs",
+                "Number of members whose state differs from the state of this node, although both have applied the same"
+                        + " entries. It is normally 0. The event log says at which entries the difference began.",
+                counters::differentStates);
+        gauge(
+                "balsa_state_compared_index",
+                "Last index at which the state of this node was compared with that of another member, 0 for none. It"
+                        + " stays 0 if the state machine has no hash, or if computing the hash is too slow.",
+                counters::comparedIndex);
+        gauge(
+                "balsa_writes_rejected",
+                "1 while this leader rejects writes, because its own disk or the disks of a majority are full or"
+                        + " broken.",
+                () -> status.rejectsWrites() ? 1 : 0);
+    }
+
+    private void addRequests(final ApplyAgent apply, final ProgressTimes progress, final ClientTraffic traffic) {
+        counter("balsa_commands_total", "Commands applied to the state machine of this node.", apply::commandCount);
+        counter("balsa_queries_total", "Queries answered by this node.", apply::queryCount);
+        times(
+                "balsa_queue_seconds",
+                "Upper bound on the time that requests waited before this node processed them. High values mean that"
+                        + " the node is overloaded, or that its thread is blocked, for example by garbage collection.",
+                traffic.queueTimes());
+        times(
+                "balsa_commit_seconds",
+                "Time from when the leader starts to process a command until a majority of the voters has stored it.",
+                progress.commitTimes());
+        times(
+                "balsa_apply_seconds",
+                "Time from the commit of an entry until it is applied to the state machine, measured for one entry at a"
+                        + " time. High values mean that the state machine is slow.",
+                progress.applyTimes());
+    }
+
+    private void addService(final ApplyAgent apply, final BlockedCalls blocked) {
+        counter(
+                "balsa_apply_exceptions_total",
+                "Exceptions that the state machine has thrown for commands, timers and sessions. A rejected command counts"
+                        + " only if another exception caused the rejection.",
+                apply.exceptions()::totalCount);
+        gauge(
+                "balsa_blocked_seconds",
+                "Time for which the running call to the service has blocked this node, 0 if less than 0.1 seconds.",
+                () -> blocked.blockedNs() / NS_PER_SECOND);
+        for (final ServiceCall kind : ServiceCall.values()) {
+            counter(
+                    "balsa_blocked_" + kind.name().toLowerCase(Locale.ROOT) + "_seconds_total",
+                    "Time for which calls of " + kind.methods()
+                            + " have blocked this node. Only calls of more than 0.1 seconds count.",
+                    () -> blocked.totalNs(kind) / NS_PER_SECOND);
+        }
+    }
+
+    private void addStorage(final NodeStatus status, final LogSyncAgent sync, final LongSupplier freeDiskBytes) {
+        times(
+                "balsa_sync_seconds",
+                "Duration of one sync of the log to the disk. Each write waits for the syncs of a majority.",
+                sync.syncTimes());
+        gauge("balsa_log_bytes", "Size of all log files on the disk.", () -> status.logUsage()
+                .fileBytes());
+        gauge(
+                "balsa_disk_free_bytes",
+                "Free space on the file system of the data directory.",
+                freeDiskBytes::getAsLong);
+        gauge(
+                "balsa_snapshot_index",
+                "Index of the last entry in the newest snapshot, 0 for none.",
+                status::snapshotIndex);
+        gauge(
+                "balsa_snapshot_failed",
+                "1 if the last snapshot has failed. The event log says why. The log grows until a snapshot succeeds.",
+                () -> status.failedSnapshotIndex() > status.snapshotIndex() ? 1 : 0);
+        gauge(
+                "balsa_state_memory_free_bytes",
+                "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
+                        + " writes that need more.",
+                StateMemory::freeBytes);
+    }
+
+    private void addArchive(final NodeArchive archive) {
+        gauge(
+                "balsa_archive_failed",
+                "1 while the node cannot write to archive.dir. The event log says why."
+                        + " The node keeps working without the archive.",
+                () -> archive.hasFailed() ? 1 : 0);
+        gauge(
+                "balsa_archive_lag_seconds",
+                "Time since the archive was last up to date, with all entries that this node had applied."
+                        + " Less than a second is normal. It is 0 if archive.dir is not set.",
+                () -> archive.lagNs() / NS_PER_SECOND);
+        counter(
+                "balsa_archive_gaps_total",
+                "Gaps in the archive. A gap arises if entries are deleted from the log before they are archived."
+                        + " The archive cannot restore the state to a point in time within such a gap.",
+                archive::gapCount);
+        gauge("balsa_archive_bytes", "Size of the files of this node in archive.dir.", archive::bytes);
+    }
+
+    private void addClients(final GatewayCounters clients) {
+        gauge("balsa_client_connections", "Open client connections.", clients::connections);
+        counter(
+                "balsa_client_connections_rejected_total",
+                "Client connections that this node has rejected, because the cluster or the version was wrong, or"
+                        + " because connection.max was reached.",
+                clients::refused);
+        counter(
+                "balsa_client_connections_broken_total",
+                "Client connections that this node has closed, because the client was silent, did not read its answers"
+                        + " or sent invalid data.",
+                () -> clients.timeouts() + clients.slowReaders() + clients.badFrames());
+        counter(
+                "balsa_client_waits_total",
+                "How often a client connection had to wait because the node had no room for more requests.",
+                clients::backPressure);
+    }
+
+    private void addPeers(final NetworkCounters peers) {
+        gauge(
+                "balsa_peer_connections",
+                "Open connections to other members. Normally there is one connection to each of them.",
+                () -> peers.get(NetworkCounter.CONNECTIONS_OPENED) - peers.get(NetworkCounter.CONNECTIONS_LOST));
+        counter(
+                "balsa_peer_connections_lost_total",
+                "How often a connection to another member has ended, for any reason.",
+                () -> peers.get(NetworkCounter.CONNECTIONS_LOST));
+        counter(
+                "balsa_peer_sent_bytes_total",
+                "Bytes sent to other members.",
+                () -> peers.get(NetworkCounter.BYTES_SENT));
+        counter(
+                "balsa_peer_received_bytes_total",
+                "Bytes received from other members.",
+                () -> peers.get(NetworkCounter.BYTES_RECEIVED));
+        counter(
+                "balsa_peer_waits_total",
+                "Messages that had to wait because another member did not read fast enough.",
+                () -> peers.get(NetworkCounter.BACK_PRESSURED));
+        counter(
+                "balsa_peer_errors_total",
+                "Damaged messages and rejected connections on the peer port. They come from a wrong configuration, or"
+                        + " from programs that are not Balsa.",
+                () -> peers.get(NetworkCounter.BAD_MESSAGES)
+                        + peers.get(NetworkCounter.BAD_HANDSHAKES)
+                        + peers.get(NetworkCounter.HANDSHAKES_REFUSED)
+                        + peers.get(NetworkCounter.REFUSED_BY_PEER));
+    }
+
+    private void addProcess(final NodeStatus status) {
+        gauge("balsa_uptime_seconds", "Time since the start of this node.", () -> status.uptimeMs() / 1e3);
+        counter(
+                "balsa_cpu_seconds_total",
+                "Processor time that the whole process has used.",
+                () -> status.cpuNs() / NS_PER_SECOND);
+        counter("balsa_gc_total", "Garbage collections in the process.", status::gcCount);
+        counter(
+                "balsa_allocated_bytes_total",
+                "Memory on the Java heap that the threads of this node have allocated."
+                        + " It grows very little in normal operation.",
+                status::allocatedBytes);
+    }
+
+    private void counter(final String name, final String help, final DoubleSupplier value) {
+        all.add(new Metric.Counter(name, help, value));
+    }
+
+    private void gauge(final String name, final String help, final DoubleSupplier value) {
+        all.add(new Metric.Gauge(name, help, value));
+    }
+
+    private void times(final String name, final String help, final TimeHistogram histogram) {
+        all.add(new Metric.Times(name, help, histogram));
+    }
+}

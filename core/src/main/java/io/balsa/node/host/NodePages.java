@@ -1,0 +1,107 @@
+package io.balsa.node.host;
+
+import io.balsa.monitoring.HttpPage;
+import io.balsa.monitoring.Metric;
+import io.balsa.monitoring.MetricsText;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.PartSettings;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.node.status.PublishedStatus.Figure;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the pages of the monitoring port.
+ *
+ * <pre>
+ *   /metrics   all metrics, for Prometheus
+ *   /livez     status 200 while the node runs, and no call to its service hangs; otherwise the node needs a restart
+ *   /readyz    status 200 while the node can serve clients: it is not blocked, it knows a leader, and its state is up to date
+ * </pre>
+ *
+ * <p>Threading: the thread of the port.
+ */
+public final class NodePages {
+    private static final int OK = 200;
+    private static final int UNAVAILABLE = 503;
+    /** A call to the service counts as hanging after this time, unless an election takes longer. */
+    private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final NodeConfig config;
+    private final PublishedStatus status;
+    private final BlockedCalls blocked;
+    private final Supplier<@Nullable Throwable> failure;
+    private final List<Metric> metrics;
+
+    /** @param failure returns the error that has stopped the node, or null */
+    public NodePages(
+            final NodeConfig config,
+            final PublishedStatus status,
+            final BlockedCalls blocked,
+            final Supplier<@Nullable Throwable> failure,
+            final List<Metric> metrics) {
+        this.config = config;
+        this.status = status;
+        this.blocked = blocked;
+        this.failure = failure;
+        this.metrics = metrics;
+    }
+
+    public Map<String, Supplier<HttpPage>> all() {
+        return Map.of("/metrics", this::metrics, "/livez", this::live, "/readyz", this::ready);
+    }
+
+    private HttpPage metrics() {
+        return new HttpPage(OK, MetricsText.MEDIA_TYPE, MetricsText.of(config.nodeId(), metrics));
+    }
+
+    private HttpPage live() {
+        final Throwable reason = failure.get();
+        if (reason != null) {
+            return HttpPage.plain(UNAVAILABLE, "the node has stopped: reason=" + reason);
+        }
+        final long blockedNs = blocked.blockedNs();
+        return blockedNs > Math.max(HANGING_NS, longestElectionNs())
+                ? blockedPage(blockedNs)
+                : HttpPage.plain(OK, "ok");
+    }
+
+    private HttpPage blockedPage(final long blockedNs) {
+        return HttpPage.plain(
+                UNAVAILABLE,
+                "the node is blocked by its service: call=" + blocked.kind().methods() + ", ms="
+                        + TimeUnit.NANOSECONDS.toMillis(blockedNs));
+    }
+
+    private HttpPage ready() {
+        if (failure.get() != null) {
+            return live();
+        }
+        final long blockedNs = blocked.blockedNs();
+        if (blockedNs > PartSettings.electionTimeoutNs(config)) {
+            return blockedPage(blockedNs);
+        }
+        if (status.get(Figure.LEADER_ID) == 0) {
+            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
+        }
+        if (!status.isUpToDate(longestElectionNs())) {
+            return HttpPage.plain(
+                    UNAVAILABLE,
+                    "the node is catching up: appliedIndex=" + status.get(Figure.APPLIED_INDEX) + ", commitIndex="
+                            + status.get(Figure.COMMIT_INDEX) + ", state age="
+                            + TimeUnit.NANOSECONDS.toMillis(status.stateAgeNs()) + " ms");
+        }
+        return HttpPage.plain(OK, "ok");
+    }
+
+    /**
+     * Returns the longest election timeout. A node reports "ready" only if its state is no older than this timeout. So a ready node
+     * normally delays a commit no longer than an election would (dissertation, 4.2.1).
+     */
+    private long longestElectionNs() {
+        return 2 * PartSettings.electionTimeoutNs(config);
+    }
+}

@@ -1,0 +1,104 @@
+package io.balsa.node.host;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.client.GatewayCounters;
+import io.balsa.client.StatusSource;
+import io.balsa.codec.sbe.client.NodeRole;
+import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import io.balsa.codec.sbe.client.SyncMode;
+import io.balsa.consensus.Raft;
+import io.balsa.log.LogUsage;
+import io.balsa.log.SyncPolicy;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.monitoring.TimeDistribution;
+import io.balsa.network.NetworkCounter;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.HostServices;
+import io.balsa.node.replica.ReplicaParts;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/** Answers a client's request for the status, with the current values of host and replica. Threading: the consensus duty cycle. */
+final class StatusReplies implements StatusSource {
+    private final ReplicaParts parts;
+    private final HostServices host;
+    private final NodeStatus status;
+    private final LogSyncAgent sync;
+    private final Supplier<GatewayCounters> clients;
+    private final byte[] dataDirectory;
+
+    StatusReplies(
+            final ReplicaParts parts,
+            final HostServices host,
+            final NodeStatus status,
+            final LogSyncAgent sync,
+            final Supplier<GatewayCounters> clients) {
+        this.parts = parts;
+        this.host = host;
+        this.status = status;
+        this.sync = sync;
+        this.clients = clients;
+        dataDirectory =
+                parts.config().dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public long logOrigin() {
+        return parts.origin().get().number();
+    }
+
+    @Override
+    public void fill(final StatusReplyEncoder reply) {
+        final NodeConfig config = parts.config();
+        final Raft raft = parts.raft();
+        final ApplyAgent apply = parts.apply();
+        final LogUsage usage = status.logUsage();
+        for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
+            reply.syncTimes(bucket, sync.syncTimes().count(bucket));
+        }
+        reply.role(NodeRole.get((short) raft.role().ordinal()))
+                .leaderId(raft.leaderId())
+                .term(raft.term())
+                .needsTwoZones(raft.membership().needsTwoZones() ? 1 : 0)
+                .voterCount(Long.bitCount(raft.membership().incomingMask()))
+                .witnessCount(Long.bitCount(
+                        raft.membership().incomingMask() & raft.membership().witnessMask()))
+                .logOrigin(logOrigin())
+                .firstIndex(parts.recovery().log().firstIndex())
+                .lastIndex(raft.lastIndex())
+                .commitIndex(raft.commitIndex())
+                .appliedIndex(apply.appliedIndex())
+                .snapshotIndex(parts.snapshots().newestIndex())
+                .failedSnapshotIndex(parts.snapshots().failedIndex())
+                .commandVersion(status.commandVersion())
+                .stateAgeNs(status.stateAgeNs())
+                .commands(apply.commandCount())
+                .queries(apply.queryCount())
+                .syncs(sync.syncCount())
+                .slowSyncs(sync.slowSyncCount())
+                .slowSyncNs(sync.slowSyncNs())
+                .mappedBytes(usage.mappedBytes())
+                .offHeapBytes(usage.offHeapBytes() + apply.reservedReplyBytes())
+                .processId(ProcessHandle.current().pid())
+                .uptimeMs(status.uptimeMs())
+                .cpuNs(status.cpuNs())
+                .allocatedBytes(status.allocatedBytes())
+                .gcCount(status.gcCount());
+        parts.states().fill(reply);
+        for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
+            reply.commitTimes(bucket, host.stageTimes().times().commitTimes().count(bucket));
+        }
+        reply.elections(parts.counters().termsLed())
+                .badPeerFrames(host.networkCounters().get(NetworkCounter.BAD_MESSAGES)
+                        + host.networkCounters().get(NetworkCounter.BAD_HANDSHAKES))
+                .badClientFrames(clients.get().badFrames())
+                .connections((int) clients.get().connections())
+                .newestCommandVersion(parts.newestCommandVersion())
+                .zone(parts.zones().own())
+                .witness(config.isOn(NodeSetting.WITNESS) ? 1 : 0)
+                .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
+                .putDataDirectory(dataDirectory, 0, dataDirectory.length);
+    }
+}

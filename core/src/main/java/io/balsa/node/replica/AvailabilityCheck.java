@@ -1,0 +1,97 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.Raft;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.leadership.ImpairedLeader;
+import io.balsa.node.replica.leadership.MissingLeader;
+import io.balsa.node.replica.leadership.PreferredLeader;
+import io.balsa.node.replica.leadership.StuckCommits;
+import io.balsa.node.replica.members.AdminRequests;
+import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.requests.StrandedReads;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Checks at each tick which requests this node can serve, and whether another node should lead.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class AvailabilityCheck {
+    /** Maximum time that a healthy cluster needs to elect a leader that can commit, in milliseconds. */
+    private static final int LEADER_WAIT_MS = 5_000;
+    /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
+    private static final int MANY_ELECTIONS = 10;
+
+    private final Raft raft;
+    private final ClientRequests requests;
+    private final ApplyAgent apply;
+    private final AdminRequests adminRequests;
+    private final GracefulStop gracefulStop;
+    private final StrandedReads strandedReads;
+    private final ImpairedLeader impairedLeader;
+    private final StuckCommits stuckCommits;
+    private final MissingLeader missingLeader;
+    private final LaterMembers laterMembers;
+    private final PreferredLeader preferredLeader;
+
+    AvailabilityCheck(
+            final NodeConfig config,
+            final Raft raft,
+            final ClientRequests requests,
+            final ApplyAgent apply,
+            final AdminRequests adminRequests,
+            final GracefulStop gracefulStop,
+            final StrandedReads strandedReads,
+            final LaterMembers laterMembers,
+            final IntPredicate isConnected) {
+        this.raft = raft;
+        this.requests = requests;
+        this.apply = apply;
+        this.adminRequests = adminRequests;
+        this.gracefulStop = gracefulStop;
+        this.strandedReads = strandedReads;
+        final int stallTicks =
+                -Math.floorDiv(-config.getInt(NodeSetting.SYNC_STALL_MS), config.getInt(NodeSetting.TICK_MS));
+        impairedLeader = new ImpairedLeader(
+                config.nodeId(),
+                2 * config.getInt(NodeSetting.ELECTION_TICKS),
+                IntStream.of(config.preferredLeaders()).anyMatch(nodeId -> nodeId == config.nodeId()));
+        stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
+        missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
+        this.laterMembers = laterMembers;
+        preferredLeader = new PreferredLeader(config, stallTicks, isConnected);
+    }
+
+    /** Returns the maximum number of ticks that a healthy cluster needs to elect a leader that can commit. */
+    static int leaderWaitTicks(final NodeConfig config) {
+        return Math.max(
+                LEADER_WAIT_MS / config.getInt(NodeSetting.TICK_MS),
+                MANY_ELECTIONS * config.getInt(NodeSetting.ELECTION_TICKS));
+    }
+
+    /** Returns whether this leader rejects writes, because its disk or the disks of a majority cannot store them. */
+    boolean rejectsWrites() {
+        return raft.isLeader() && (requests.isDiskFull() || stuckCommits.isStuck());
+    }
+
+    void tick() {
+        laterMembers.tick();
+        final HandOver handOver = adminRequests.handOver();
+        if (gracefulStop.isAsked()) {
+            requests.close();
+            gracefulStop.tick(handOver);
+        }
+        stuckCommits.tick(handOver);
+        impairedLeader.tick(handOver, requests.isDiskFull(), apply.isAwaitingRestore());
+        preferredLeader.tick(handOver);
+        missingLeader.tick(raft);
+        requests.refuseWrites(stuckCommits.isStuck());
+        adminRequests.tick(stuckCommits.isStuck());
+        strandedReads.tick(raft.lastIndex());
+    }
+}

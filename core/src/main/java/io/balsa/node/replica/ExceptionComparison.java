@@ -1,0 +1,285 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.consensus.Origins;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.peers.ExceptionCountHandler;
+import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.statemachine.ApplyException;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the other members whether their state machines threw the {@linkplain ThrownExceptions exceptions} that this node's has thrown. Nothing
+ * is sent while no state machine throws. The first rule that fits decides:
+ *
+ * <ol>
+ *   <li>If a majority of the voters threw alike, the node continues. So a command cannot stop a majority that agrees.
+ *   <li>The node waits for the answers of all connected peers, but only for a limited time. Without any connected peer, it keeps waiting.
+ *   <li>If at least as many nodes threw fewer exceptions as threw alike, the node stops. It has taken no snapshot while it waited, so it
+ *       applies the entries again after a restart.
+ *   <li>Otherwise the node continues, because witnesses and nodes of older releases never know the answer. A late answer can still stop it.
+ * </ol>
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class ExceptionComparison implements ExceptionCountHandler {
+    private static final long NO_ANSWER = -2;
+
+    /** The number of exceptions that a node had in a range of entries. */
+    private record Question(long firstIndex, long lastIndex, long count) {}
+
+    /** What this node has heard on its newest connection with a peer. */
+    private static final class Peer {
+        private final int nodeId;
+        /** The question of the peer, until this node has applied the entries and answered. */
+        private @Nullable Question question;
+        /** The peer's count for the last question of this node. */
+        private long answer = NO_ANSWER;
+        /** Whether this node has waited in vain for the peer. It does not wait again until the peer has answered. */
+        private boolean isOverdue;
+        /** Start of the first range in which the counts differed, 0 for none. */
+        private long differentIndex;
+
+        Peer(final int nodeId) {
+            this.nodeId = nodeId;
+        }
+    }
+
+    private final int nodeId;
+    private final boolean isWitness;
+    private final int repeatTicks;
+    private final int electionTicks;
+    private final int mostWaitTicks;
+    private final Raft raft;
+    private final Origins origins;
+    private final ApplyAgent apply;
+    private final ThrownExceptions own;
+    private Peer[] peers = {};
+    private @Nullable PeerPublisher publisher;
+
+    /** The last question of this node. */
+    private @Nullable Question question;
+    /** The first exception of that question; null once a majority has confirmed it. */
+    private @Nullable Exception unconfirmed;
+
+    private long ticks;
+    private int waitedTicks;
+    /** Ticks for which this node has waited without being the leader. */
+    private int followerTicks;
+
+    ExceptionComparison(final NodeConfig config, final Raft raft, final ApplyAgent apply) {
+        nodeId = config.nodeId();
+        isWitness = config.isOn(NodeSetting.WITNESS);
+        repeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        mostWaitTicks = AvailabilityCheck.leaderWaitTicks(config);
+        this.raft = raft;
+        origins = raft.origins();
+        this.apply = apply;
+        own = apply.exceptions();
+        own.requireConfirmation();
+    }
+
+    /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
+    void connect(final PeerPublisher newPublisher) {
+        publisher = newPublisher;
+    }
+
+    /**
+     * Answers the questions of the peers, asks the question of this node, and judges the answers.
+     *
+     * @throws ApplyException if this node must stop
+     */
+    void doWork() {
+        if (apply.isAwaitingRestore()) {
+            return;
+        }
+        if (question != null && question.firstIndex <= own.restoredIndex()) {
+            // A snapshot has replaced the state that the question was about.
+            question = null;
+        }
+        for (final Peer peer : peers) {
+            answer(peer);
+        }
+        if (own.isWaiting() && (question == null || question.lastIndex != apply.appliedIndex())) {
+            begin();
+        }
+        if (question != null && unconfirmed != null && mayContinue(question, unconfirmed) && own.isWaiting()) {
+            own.confirm(raft.commitIndex());
+        }
+    }
+
+    void tick() {
+        if (question == null) {
+            return;
+        }
+        waitedTicks = hasPeer() ? Math.min(waitedTicks + 1, mostWaitTicks) : 0;
+        for (final Peer peer : peers) {
+            peer.isOverdue |= waitedTicks == mostWaitTicks && isAwaited(peer);
+        }
+        // The answer may need an election, and the election may need a later entry that changes the members. A follower
+        // answers no commands, so it can apply that entry while in doubt.
+        if (!apply.isAwaitingRestore() && own.isWaiting() && !raft.isLeader() && ++followerTicks % electionTicks == 0) {
+            own.continueTo(raft.commitIndex());
+        }
+        if (++ticks % repeatTicks == 0) {
+            ask(question);
+        }
+    }
+
+    /** Returns the index from which a peer had other exceptions than this node, 0 if no difference is known. */
+    long differentIndex(final int peerId) {
+        final Peer peer = peer(peerId);
+        return peer == null ? 0 : peer.differentIndex;
+    }
+
+    private void begin() {
+        if (!isAboutTheDoubt(question)) {
+            waitedTicks = 0;
+        }
+        question = new Question(own.firstIndex(), apply.appliedIndex(), own.doubtCount());
+        unconfirmed = own.first();
+        followerTicks = 0;
+        for (final Peer peer : peers) {
+            peer.answer = NO_ANSWER;
+        }
+        ask(question);
+        announceCommit();
+    }
+
+    /** Lets the followers apply what this leader has applied, without waiting for a heartbeat. A read sends them the commit index. */
+    void announceCommit() {
+        if (raft.isLeader()) {
+            raft.requestRead();
+        }
+    }
+
+    private boolean isAboutTheDoubt(final @Nullable Question asked) {
+        return asked != null && own.isInDoubt() && asked.firstIndex == own.firstIndex();
+    }
+
+    private void ask(final Question asked) {
+        for (final Peer peer : peers) {
+            if (isAwaited(peer)) {
+                publisher().sendExceptionCount(peer.nodeId, true, asked.firstIndex, asked.lastIndex, asked.count);
+            }
+        }
+    }
+
+    private void answer(final Peer peer) {
+        final Question asked = peer.question;
+        if (asked != null && asked.lastIndex <= apply.appliedIndex()) {
+            peer.question = null;
+            final long count = isWitness ? ThrownExceptions.UNKNOWN : own.countIn(asked.firstIndex, asked.lastIndex);
+            publisher().sendExceptionCount(peer.nodeId, false, asked.firstIndex, asked.lastIndex, count);
+            compare(peer, asked, count, asked.count);
+        }
+    }
+
+    private void compare(final Peer peer, final Question range, final long ownCount, final long peerCount) {
+        if (ownCount >= 0 && peerCount >= 0 && ownCount != peerCount && peer.differentIndex == 0) {
+            peer.differentIndex = range.firstIndex;
+            NodeEvents.exceptionsDiffer(nodeId, peer.nodeId, range.firstIndex, range.lastIndex, ownCount, peerCount);
+        }
+    }
+
+    private boolean mayContinue(final Question asked, final Exception cause) {
+        final Membership members = raft.membership();
+        int alikeVoters = members.isVoter(nodeId) ? 1 : 0;
+        int alike = 1;
+        int fewer = 0;
+        boolean isComplete = hasPeer();
+        for (final Peer peer : peers) {
+            if (peer.answer == asked.count) {
+                alike++;
+                alikeVoters += members.isVoter(peer.nodeId) ? 1 : 0;
+            } else if (peer.answer >= 0 && peer.answer < asked.count) {
+                fewer++;
+            }
+            isComplete &= peer.isOverdue || !isAwaited(peer);
+        }
+        if (2 * alikeVoters > Long.bitCount(members.incomingMask() | members.outgoingMask())) {
+            unconfirmed = null;
+            return true;
+        }
+        if (isComplete && fewer >= alike) {
+            throw new ApplyException(
+                    "the state machine threw an exception that other nodes did not get: firstIndex=" + asked.firstIndex
+                            + ", lastIndex=" + asked.lastIndex + ", cause="
+                            + cause.getClass().getName()
+                            + "; the node stops, because its state differs from theirs. Remove the cause, and start the node "
+                            + (isAboutTheDoubt(asked)
+                                    ? "again; it applies the entries again"
+                                    : "with an empty data directory"),
+                    cause);
+        }
+        return isComplete;
+    }
+
+    private boolean hasPeer() {
+        for (final Peer peer : peers) {
+            if (publisher().versionWith(peer.nodeId) != ProtocolVersions.NONE) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a peer can still answer. A removed node may never get the entries. */
+    private boolean isAwaited(final Peer peer) {
+        return peer.answer == NO_ANSWER
+                && raft.membership().contains(peer.nodeId)
+                && Feature.EXCEPTION_COUNTS.isIn(publisher().versionWith(peer.nodeId));
+    }
+
+    /** Forgets what the peer has said, because it may have restarted and applied the entries again. */
+    @Override
+    public void onPeerConnected(final int peerId) {
+        int slot = 0;
+        while (slot < peers.length && peers[slot].nodeId != peerId) {
+            slot++;
+        }
+        peers = Arrays.copyOf(peers, Math.max(peers.length, slot + 1));
+        peers[slot] = new Peer(peerId);
+    }
+
+    @Override
+    public void onExceptionCount(
+            final int from, final boolean isQuestion, final long firstIndex, final long lastIndex, final long count) {
+        final Peer peer = peer(from);
+        if (peer == null || !origins.isSame(from)) {
+            return;
+        }
+        if (isQuestion) {
+            peer.question = new Question(firstIndex, lastIndex, count);
+            return;
+        }
+        peer.isOverdue = false;
+        if (question != null && question.firstIndex == firstIndex && question.lastIndex == lastIndex) {
+            peer.answer = count;
+            compare(peer, question, question.count, count);
+        }
+    }
+
+    private @Nullable Peer peer(final int peerId) {
+        for (final Peer peer : peers) {
+            if (peer.nodeId == peerId) {
+                return peer;
+            }
+        }
+        return null;
+    }
+
+    private PeerPublisher publisher() {
+        return Objects.requireNonNull(publisher, "not connected");
+    }
+}

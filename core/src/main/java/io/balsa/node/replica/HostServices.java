@@ -1,0 +1,26 @@
+package io.balsa.node.replica;
+
+import io.balsa.client.EgressRing;
+import io.balsa.network.NetworkCounters;
+import io.balsa.node.replica.members.Addresses;
+import io.balsa.node.snapshot.SnapshotChannel;
+import io.balsa.node.status.StageRecorder;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * What a host lends to a replica. The host creates, runs and closes all of it.
+ *
+ * @param timeMs time of day of this machine, in milliseconds since 1970
+ * @param replies takes the answers to clients
+ * @param gatewayId identifies the requests that came through the host's client port
+ */
+public record HostServices(
+        NanoClock clock,
+        LongSupplier timeMs,
+        EgressRing replies,
+        long gatewayId,
+        SnapshotChannel snapshots,
+        Addresses addresses,
+        NetworkCounters networkCounters,
+        StageRecorder stageTimes) {}

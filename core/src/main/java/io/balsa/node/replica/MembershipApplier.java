@@ -1,0 +1,50 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.MembershipHandler;
+import io.balsa.codec.MembershipCodec;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.members.AdminRequests;
+import org.agrona.DirectBuffer;
+
+/**
+ * Applies membership entries in log order, so they take effect at the same index on all nodes.
+ *
+ * <p>Each change was checked before it was proposed. A change can still be invalid, for example if it comes from a leader that was
+ * replaced. An invalid change has no effect on any node.
+ *
+ * <p>Threading: the consensus duty cycle, while it applies entries.
+ */
+final class MembershipApplier implements MembershipHandler {
+    private final int nodeId;
+    private final Raft raft;
+    private final AdminRequests adminRequests;
+    private final Runnable onMembership;
+    private final MembershipCodec codec = new MembershipCodec();
+
+    /** @param onMembership called after the core has received the membership that results from an entry */
+    MembershipApplier(
+            final int nodeId, final Raft raft, final AdminRequests adminRequests, final Runnable onMembership) {
+        this.nodeId = nodeId;
+        this.raft = raft;
+        this.adminRequests = adminRequests;
+        this.onMembership = onMembership;
+    }
+
+    @Override
+    public void onMembershipEntry(final long index, final DirectBuffer buffer, final int offset, final int length) {
+        final MembershipChange change =
+                length == 0 ? MembershipChange.leaveJoint() : codec.decode(buffer, offset, length);
+        final Membership before = raft.membership();
+        final Membership next = MembershipChanger.applyIfAllowed(before, change);
+        raft.applyMembership(index, next);
+        onMembership.run();
+        adminRequests.onMembership(index, before, next);
+        if (!next.equals(before)) {
+            NodeEvents.membershipChanged(nodeId, index, next);
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.OriginReport;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.TermTable;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.format.LogConfig;
+import io.balsa.log.segment.CutTail;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.Origin;
+import io.balsa.log.state.ReplicaState;
+import io.balsa.node.Environment;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.peers.PeerOrigins;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.snapshot.SnapshotStore;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the data directory at the start of a node: identity, hard state, newest snapshot, log and the terms of the log.
+ *
+ * <p>All data is checked before it is used. If a check fails, the node does not start, and the message says what to do. Threading: one
+ * thread at a time. The owner must close this object.
+ */
+public final class NodeRecovery implements AutoCloseable {
+    private final NodeConfig config;
+    private final DataDirectory directory;
+    private final SnapshotStore snapshots;
+    private final @Nullable SnapshotFile snapshot;
+    private final SegmentedLog log;
+
+    private NodeRecovery(
+            final NodeConfig config,
+            final DataDirectory directory,
+            final SnapshotStore snapshots,
+            final SegmentedLog log) {
+        this.config = config;
+        this.directory = directory;
+        this.snapshots = snapshots;
+        this.log = log;
+        snapshot = snapshots.latest();
+    }
+
+    /** Locks and reads the data directory. Creates it if it does not exist. */
+    public static NodeRecovery open(final Environment environment, final NodeConfig config) {
+        final Disk disk = environment.disk();
+        final DataDirectory directory = DataDirectory.open(
+                disk,
+                config.dataDirectory(),
+                config.clusterId(),
+                config.nodeId(),
+                environment.nextRandom(),
+                new LogConfig(
+                        config.getInt(NodeSetting.SEGMENT_BYTES),
+                        config.getInt(NodeSetting.APPEND_BUFFER_BYTES),
+                        config.getInt(NodeSetting.MAPPED_SEGMENTS)),
+                config.firstMembers());
+        SegmentedLog log = null;
+        try {
+            directory.useAsWitness(config.isOn(NodeSetting.WITNESS));
+            final ReplicaState state = directory.state();
+            if (directory.isShared()) {
+                NodeEvents.directoryShared(config.nodeId(), directory.path());
+            }
+            log = directory.openLog();
+            final CutTail cutTail = log.recoveredEntries().cutTail();
+            if (cutTail != null) {
+                NodeEvents.tailCut(config.nodeId(), cutTail);
+            }
+            final SnapshotStore snapshots = SnapshotStore.open(
+                    disk,
+                    config.dataDirectory(),
+                    directory.identity(),
+                    new SnapshotConfig(
+                            config.getInt(NodeSetting.SNAPSHOT_CHUNK_BYTES),
+                            config.getInt(NodeSetting.SNAPSHOT_RETAINED),
+                            config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
+                    log.baseIndex());
+            snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
+            // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
+            discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
+            final NodeRecovery recovery = new NodeRecovery(config, directory, snapshots, log);
+            newestOf(snapshots).join(log, directory.path());
+            NodeEvents.recovered(config, state.term(), log.firstIndex(), log.lastIndex());
+            return recovery;
+        } catch (final RuntimeException | Error e) {
+            CloseHelper.quietCloseAll(log, directory);
+            throw e;
+        }
+    }
+
+    /**
+     * Returns the cluster id and node id of the data directory, and the random number that distinguishes this directory from other
+     * directories with the same ids.
+     */
+    public StorageIdentity identity() {
+        return directory.identity();
+    }
+
+    public ReplicaState state() {
+        return directory.state();
+    }
+
+    public SegmentedLog log() {
+        return log;
+    }
+
+    /**
+     * Finds the log's origin (its random id).
+     *
+     * @param random returns the number for a new origin, or 0 if this node must not create an origin
+     */
+    public LogOrigin openOrigin(final LongSupplier random) {
+        return directory.openOrigin(log, random);
+    }
+
+    public SnapshotStore snapshots() {
+        return snapshots;
+    }
+
+    /** Returns the members of the newest snapshot, or the first members if there is none. */
+    public Membership membership() {
+        return snapshot == null
+                ? Membership.ofVoters(config.firstMembers())
+                : snapshot.head().membership();
+    }
+
+    /** Returns the initial state for the consensus core. */
+    public RecoveredState recoveredState() {
+        final long appliedIndex = appliedIndex();
+        return new RecoveredState(
+                        membership(),
+                        state().term(),
+                        state().votedFor(),
+                        terms(),
+                        appliedIndex,
+                        appliedIndex,
+                        state().mustCatchUpTo())
+                .withMembershipMark(state().membershipIndex(), state().membershipTerm());
+    }
+
+    /** Gives the consumer the indexes of the membership entries after the newest snapshot, in order. The node must apply these entries. */
+    void forEachMembershipEntry(final LongConsumer consumer) {
+        if (holdsRecoveredEntries()) {
+            log.recoveredEntries().forEachMembershipEntry(index -> {
+                if (index > appliedIndex()) {
+                    consumer.accept(index);
+                }
+            });
+        }
+    }
+
+    /** Loads the newest snapshot into the state machine. Without a snapshot, the state machine stays empty. */
+    void restore(final ApplyAgent apply, final RaftStatus raft) {
+        if (snapshot != null) {
+            try (SnapshotReader reader = snapshots.newReader(snapshot)) {
+                apply.restore(reader);
+            }
+        }
+        final int nodeId = config.nodeId();
+        apply.rights()
+                .start(
+                        log.newCursor(),
+                        log.lastIndex(),
+                        raft::persistedIndex,
+                        () -> raft.mayVote() && raft.membership().contains(nodeId));
+    }
+
+    /** Discards a received snapshot that matches the log by index and term, but belongs to a log with another origin (random id). */
+    private static void discardIfOfOtherLog(
+            final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
+        final NewestSnapshot newest = newestOf(snapshots);
+        final OriginReport own = PeerOrigins.reportOf(origin);
+        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(log)) {
+            snapshots.hideAfter(origin.get().index() - 1);
+            snapshots.deleteHidden();
+        }
+    }
+
+    private static NewestSnapshot newestOf(final SnapshotStore snapshots) {
+        final SnapshotFile snapshot = snapshots.latest();
+        return snapshot == null
+                ? NewestSnapshot.NONE
+                : new NewestSnapshot(snapshot.head().index(), snapshot.head().term());
+    }
+
+    private long appliedIndex() {
+        return snapshot == null ? 0 : snapshot.head().index();
+    }
+
+    /**
+     * Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log after these
+     * entries were read from disk.
+     */
+    private boolean holdsRecoveredEntries() {
+        return log.lastIndex() > log.baseIndex();
+    }
+
+    private TermTable terms() {
+        final TermTable terms = new TermTable(log.baseIndex(), log.baseTerm());
+        final TermRunCollector collector = new TermRunCollector(terms);
+        if (holdsRecoveredEntries()) {
+            log.recoveredEntries().forEachTermRun(collector::onTermRun);
+            collector.end(log.lastIndex());
+        }
+        return terms;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(log, directory);
+    }
+
+    /** Fills a term table from runs (ranges of entries with the same term). Each run ends where the next one starts. */
+    private static final class TermRunCollector {
+        private final TermTable terms;
+        private long firstIndex;
+        private long term;
+
+        TermRunCollector(final TermTable terms) {
+            this.terms = terms;
+        }
+
+        void onTermRun(final long nextFirstIndex, final long nextTerm) {
+            end(nextFirstIndex - 1);
+            firstIndex = nextFirstIndex;
+            term = nextTerm;
+        }
+
+        void end(final long lastIndex) {
+            if (firstIndex > 0 && lastIndex >= firstIndex) {
+                terms.append(lastIndex - firstIndex + 1, term);
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.balsa.node.replica;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.TermStart;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.LogStore;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.state.Origin;
+import io.balsa.node.replica.peers.PeerOrigins;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Finds the origin of the log: the random number in its first entry that identifies the log. That entry may be unavailable on this node,
+ * because a snapshot replaced it, or an older release deleted it. If the leader had no disk space for the origin at the start of its term,
+ * this class writes the origin later.
+ *
+ * <p>A follower gets the origin from its leader, and a leader gets it from any member. If all members report that they know no origin, the
+ * cluster was created by a release without origins. The leader then writes a new origin.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class OriginSearch {
+    private final int nodeId;
+    private final Raft raft;
+    private final LogStore log;
+    private final LogOrigin own;
+    private final PeerOrigins peers;
+    private final boolean mayBegin;
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[TermStart.LENGTH]);
+
+    /** @param mayBegin whether this node, as leader, may create the origin (the log's random id) */
+    OriginSearch(
+            final int nodeId,
+            final Raft raft,
+            final LogStore log,
+            final LogOrigin own,
+            final PeerOrigins peers,
+            final boolean mayBegin) {
+        this.nodeId = nodeId;
+        this.raft = raft;
+        this.log = log;
+        this.own = own;
+        this.peers = peers;
+        this.mayBegin = mayBegin;
+    }
+
+    /** Looks for the origin if it is not known yet. Called once per tick. */
+    void tick() {
+        if (own.get().isKnown()) {
+            return;
+        }
+        if (raft.isLeader()) {
+            askAll();
+        } else {
+            isFoundAt(raft.leaderId());
+        }
+    }
+
+    private void askAll() {
+        final Membership members = raft.membership();
+        boolean isKnownToNobody = mayBegin;
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            final int memberId = members.memberAt(slot);
+            if (memberId != nodeId) {
+                if (isFoundAt(memberId)) {
+                    return;
+                }
+                isKnownToNobody &= raft.origins().knowsNoOrigin(memberId);
+            }
+        }
+        if (isKnownToNobody && log.canTake(EntryFrame.alignedLength(TermStart.LENGTH))) {
+            begin();
+        }
+    }
+
+    private boolean isFoundAt(final int memberId) {
+        final Origin origin = peers.committedOriginOf(memberId);
+        final boolean isUnseen = origin.isKnown() && origin.index() <= own.unseenIndex();
+        if (isUnseen) {
+            own.settle(origin);
+        }
+        return isUnseen;
+    }
+
+    private void begin() {
+        final long index = raft.propose(1);
+        if (index > 0) {
+            log.append(index, raft.term(), EntryType.NO_OP, payload, 0, own.begin(index, raft.term(), payload));
+        }
+    }
+}

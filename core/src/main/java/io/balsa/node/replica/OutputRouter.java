@@ -1,0 +1,116 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.RaftOutput;
+import io.balsa.consensus.Role;
+import io.balsa.network.Transport;
+import io.balsa.node.CommandStage;
+import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.snapshot.SnapshotWork;
+import io.balsa.node.status.StageRecorder;
+
+/**
+ * Executes the outputs of the core. It passes each output to the responsible part and makes no decisions. The superclass sends the messages.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class OutputRouter extends PeerPublisher implements RaftOutput {
+    private final RaftStorage storage;
+    private final ApplyAgent apply;
+    private final WaitingReads reads;
+    private final SnapshotWork snapshots;
+    private final RoleChange roleChange;
+    private final StageRecorder stageTimes;
+    private long committedIndex;
+
+    OutputRouter(
+            final Transport transport,
+            final int maxAppendBytes,
+            final RaftStorage storage,
+            final ApplyAgent apply,
+            final WaitingReads reads,
+            final SnapshotWork snapshots,
+            final RoleChange roleChange,
+            final StageRecorder stageTimes) {
+        super(transport, storage.log(), Replica.GROUP_ID, maxAppendBytes);
+        this.storage = storage;
+        this.apply = apply;
+        this.reads = reads;
+        this.snapshots = snapshots;
+        this.roleChange = roleChange;
+        this.stageTimes = stageTimes;
+    }
+
+    @Override
+    public void onHardState(final long sequence, final long term, final int votedFor) {
+        storage.storeHardState(sequence, term, votedFor);
+    }
+
+    @Override
+    public boolean onLossMark(final long sequence, final long index) {
+        storage.markLoss(sequence, index);
+        return true;
+    }
+
+    @Override
+    public boolean onMembershipMark(final long sequence, final long index, final long term) {
+        return storage.markMembership(sequence, index, term);
+    }
+
+    @Override
+    public void onTermStart(final long index, final long term) {
+        storage.appendTermStart(index, term);
+    }
+
+    @Override
+    public void onLeaveJoint(final long index, final long term) {
+        storage.appendLeaveJoint(index, term);
+    }
+
+    @Override
+    public void onAppend(final long sequence, final long firstIndex, final long lastIndex) {
+        storage.requestSync(sequence);
+    }
+
+    @Override
+    protected void onEntriesSent(final long lastIndex) {
+        stageTimes.reach(CommandStage.SENT, lastIndex);
+    }
+
+    @Override
+    public long sendSnapshotOffer(final int peerId, final long term, final long minIndex) {
+        return snapshots.offer(peerId, term, minIndex);
+    }
+
+    @Override
+    public long onCommit(final long commitIndex) {
+        if (!storage.noteCommit(commitIndex)) {
+            return committedIndex;
+        }
+        committedIndex = commitIndex;
+        apply.onCommit(commitIndex);
+        stageTimes.reach(CommandStage.COMMITTED, commitIndex);
+        return commitIndex;
+    }
+
+    @Override
+    public void onReadReady(final long readId, final long index) {
+        reads.onReady(readId, index);
+    }
+
+    @Override
+    public void onReadRefused(final long readId) {
+        reads.onRefused(readId);
+    }
+
+    @Override
+    public void onTransferEnded(final int targetId, final boolean succeeded) {
+        roleChange.onTransferEnded(targetId, succeeded);
+    }
+
+    @Override
+    public void onRoleChange(final Role role, final long term, final int leaderId) {
+        roleChange.onRoleChange(role, term, leaderId, committedIndex);
+    }
+}

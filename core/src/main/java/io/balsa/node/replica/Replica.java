@@ -1,0 +1,222 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.client.IngressHandler;
+import io.balsa.client.SessionGuard;
+import io.balsa.consensus.Raft;
+import io.balsa.log.segment.QueuedLog;
+import io.balsa.network.Feature;
+import io.balsa.network.Transport;
+import io.balsa.node.CommandStage;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.PartSettings;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.leadership.LeadershipNotice;
+import io.balsa.node.replica.members.ChangeRequests;
+import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.SnapshotPublisher;
+import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.requests.CommandVersions;
+import io.balsa.node.replica.requests.LeaderClock;
+import io.balsa.node.replica.requests.SessionOwners;
+import io.balsa.node.replica.requests.StateProof;
+import io.balsa.node.replica.requests.StrandedReads;
+import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.node.status.StageRecorder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+
+/**
+ * One Raft group on this node. A replica owns no thread, socket or ring. Its host calls the steps below, in this order, in each duty cycle.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class Replica {
+    /** Id of the only group of a {@code RaftNode}. Each message between members contains the id of its group. */
+    public static final int GROUP_ID = 0;
+
+    /**
+     * The time limit for one batch is the duration of a tick divided by this number. A cycle has four batches: entries, queries, local
+     * queries and events. A batch can take up to twice its limit, because the clock is not read after each item. Even then, the four
+     * batches fit into one tick, because 4 * 2 = 8.
+     */
+    private static final int LIMITS_PER_CYCLE = 8;
+
+    private final ReplicaParts parts;
+    private final Raft raft;
+    private final ApplyAgent apply;
+    private final StageRecorder stageTimes;
+    private final QueuedLog log;
+    private final CommandVersions versions;
+    private final SessionOwners sessionOwners;
+    private final ChangeRequests changes;
+    private final ClientRequests requests;
+    private final LeadershipNotice leadership;
+    private final OriginSearch originSearch;
+    private final OutputRouter output;
+    private final AvailabilityCheck availability;
+
+    /** Connects recovered parts with the host's transport. */
+    public Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
+        final NodeConfig config = parts.config();
+        final int nodeId = config.nodeId();
+        log = parts.log();
+        final Features features = parts.features();
+        this.parts = parts;
+        raft = parts.raft();
+        apply = parts.apply();
+        stageTimes = host.stageTimes();
+        features.connect(peers::version);
+        apply.limitTime(host.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
+
+        versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
+        sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
+        changes = new ChangeRequests(nodeId, raft, parts.adminRequests(), apply, host.replies());
+        final LeaderClock clock =
+                new LeaderClock(host.timeMs(), raft, log, features, apply, versions, parts.stateMachine());
+        final WaitingReads reads = new WaitingReads(
+                parts.reads(), parts.snapshots().requests(), new StateProof(host.clock(), raft, peers, apply));
+        requests = new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock);
+        leadership = new LeadershipNotice(config, raft, apply, features);
+        originSearch = new OriginSearch(
+                nodeId, raft, log, parts.origin(), parts.peerOrigins(), PartSettings.uses(config, Feature.LOG_ORIGINS));
+
+        final RaftStorage storage =
+                new RaftStorage(nodeId, parts.recovery().state(), log, parts.origin(), parts.stamps());
+        final RoleChange roleChange =
+                new RoleChange(reads, stageTimes, apply, host.replies(), parts.adminRequests(), parts.counters());
+        output = new OutputRouter(
+                peers,
+                PartSettings.maxAppendBytes(config),
+                storage,
+                apply,
+                reads,
+                parts.snapshots(),
+                roleChange,
+                stageTimes);
+        parts.reports().connect(output);
+        parts.states().connect(output);
+        parts.snapshots().connect(new SnapshotPublisher(peers, GROUP_ID), parts.peerOrigins(), parts::onMembership);
+        availability = new AvailabilityCheck(
+                config,
+                raft,
+                requests,
+                apply,
+                parts.adminRequests(),
+                parts.gracefulStop(),
+                new StrandedReads(reads, host.networkCounters(), AvailabilityCheck.leaderWaitTicks(config)),
+                new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected),
+                features::isConnected);
+    }
+
+    /** Returns whether another thread has work for this replica. */
+    public boolean isPending() {
+        return log.isPending()
+                || parts.adminRequests().isPending()
+                || parts.snapshots().isPending();
+    }
+
+    /** Compares the exceptions of the state machine with those of the other members. */
+    public void compareExceptions() {
+        parts.states().exceptions().doWork();
+    }
+
+    /**
+     * Passes new work to the core: the time if a timer has expired, a batch of client requests, and the requests of operators.
+     *
+     * @param batch gives client requests to a handler, and returns their number
+     */
+    public int submit(final ToIntFunction<IngressHandler> batch, final long nowNs) {
+        final long lastIndex = raft.lastIndex();
+        final int taken = requests.startCycle() + batch.applyAsInt(requests);
+        stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
+        return taken + parts.adminRequests().doWork();
+    }
+
+    /** Handles the end of a sync. */
+    public void onPersisted(final long sequence) {
+        raft.onPersisted(sequence);
+        stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
+    }
+
+    /** Handles a sync that takes too long. A leader steps down: it delays the whole group, and another node may have a better disk. */
+    public void onSyncStalled(final long forNs) {
+        if (raft.isLeader()) {
+            NodeEvents.syncStalled(parts.config().nodeId(), TimeUnit.NANOSECONDS.toMillis(forNs));
+            raft.stepDown();
+        }
+    }
+
+    /**
+     * Handles a tick. A leader also runs the ticks that it missed. Otherwise its heartbeats would be late after a long cycle or a pause.
+     * One call runs at most the ticks of one heartbeat interval.
+     */
+    public void tick(final long nowNs, final long missedTicks) {
+        raft.onClock(nowNs);
+        raft.tick();
+        final int untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
+        for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
+            raft.tick();
+        }
+        availability.tick();
+        parts.status()
+                .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
+        parts.reports().tick();
+        originSearch.tick();
+        versions.tick();
+        parts.states().tick();
+        parts.snapshots().tick();
+    }
+
+    /**
+     * Executes the outputs of the core, and returns the amount of work. If this node might lose leadership, the listeners are
+     * notified first, because an outgoing message may help to elect another node.
+     */
+    public int drain(final long nowNs) {
+        leadership.update(nowNs);
+        return (raft.drain(output) ? 1 : 0) + log.doWork();
+    }
+
+    /**
+     * Applies entries, answers queries and operators, and takes and installs snapshots. This work has a time limit. If cycles were longer
+     * than a tick, heartbeats would be late, and a leader would notice too late that its lease has ended.
+     */
+    public int apply() {
+        final int applied = apply.doWork();
+        stageTimes.reach(CommandStage.APPLIED, apply.appliedIndex());
+        return applied + parts.snapshots().doWork() + changes.doWork();
+    }
+
+    /** Records that the host has sent the answers to all applied commands. */
+    public void onAnswersSent() {
+        stageTimes.reach(CommandStage.ANSWERED, apply.appliedIndex());
+    }
+
+    /** Shows the results of this cycle to other threads. */
+    public void publish() {
+        final PublishedStatus status = parts.status();
+        status.update(parts.origin());
+        status.update(raft);
+        status.update(apply, parts.snapshots());
+    }
+
+    /** Publishes that the replica has stopped, notifies the leadership listeners, and fails the requests of operators. */
+    public void close() {
+        parts.status().onStopped();
+        leadership.close();
+        parts.adminRequests().close();
+    }
+
+    public ReplicaParts parts() {
+        return parts;
+    }
+
+    public SessionGuard sessionOwners() {
+        return sessionOwners;
+    }
+
+    public LeadershipNotice leadership() {
+        return leadership;
+    }
+}

@@ -1,0 +1,245 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
+import io.balsa.apply.WitnessMachine;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.QueuedLog;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.NetworkCounters;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.PartSettings;
+import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.members.AdminRequests;
+import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.replica.peers.AnnouncementHandler;
+import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.PeerDispatcher;
+import io.balsa.node.replica.peers.PeerIndexes;
+import io.balsa.node.replica.peers.PeerOrigins;
+import io.balsa.node.replica.peers.PeerReports;
+import io.balsa.node.replica.peers.TermStamps;
+import io.balsa.node.replica.peers.Zones;
+import io.balsa.node.snapshot.LocalReplica;
+import io.balsa.node.snapshot.SnapshotWork;
+import io.balsa.node.status.NodeCounters;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.statemachine.StateMachine;
+
+/**
+ * The state of one Raft group on this node, as recovered from its files. None of these parts needs a connection. So the host opens its ports
+ * only after the state is loaded, and then builds a {@link Replica} from the parts.
+ *
+ * <p>Threading: the thread that starts the node, then the consensus duty cycle.
+ */
+public final class ReplicaParts {
+    private final NodeConfig config;
+    private final NodeRecovery recovery;
+    private final QueuedLog log;
+    private final LogOrigin origin;
+    private final PublishedStatus status;
+    private final StateMachine stateMachine;
+    private final NodeCounters counters;
+    private final Raft raft;
+    private final PeerOrigins peerOrigins;
+    private final TermStamps stamps;
+    private final Zones zones;
+    private final PeerIndexes peerIndexes;
+    private final PeerReports reports;
+    private final Features features;
+    private final AdminRequests adminRequests;
+    private final GracefulStop gracefulStop;
+    private final ReadQueue reads;
+    private final ApplyAgent apply;
+    private final SnapshotWork snapshots;
+    private final StateComparison states;
+    private final WitnessRule witnessRule;
+    private final int newestCommandVersion;
+
+    public ReplicaParts(
+            final NodeConfig config,
+            final RaftConfig raftConfig,
+            final NodeRecovery recovery,
+            final QueuedLog log,
+            final LogOrigin origin,
+            final StateMachine service,
+            final PublishedStatus status,
+            final HostServices host) {
+        final int nodeId = config.nodeId();
+        this.config = config;
+        this.recovery = recovery;
+        this.log = log;
+        this.origin = origin;
+        this.status = status;
+        stateMachine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
+        newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
+        counters = new NodeCounters(nodeId);
+        status.onLogOpened(recovery.log());
+
+        raft = new Raft(raftConfig, recovery.recoveredState());
+        recovery.forEachMembershipEntry(raft::onMembershipEntry);
+        origin.onCommit(raft.commitIndex());
+        origin.writeWith(log::inOrder);
+        peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin);
+        stamps = new TermStamps(raft, log);
+
+        zones = new Zones(config, raft);
+        peerIndexes = new PeerIndexes(nodeId, recovery.state());
+        reports = new PeerReports(config, raft, peerIndexes, zones, newestCommandVersion);
+        features = new Features(nodeId, raft.status(), reports);
+        witnessRule = new WitnessRule(config, raft, features);
+        adminRequests = new AdminRequests(
+                config, raft, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
+        gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));
+
+        reads = new ReadQueue(
+                config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+        apply = applyAgent(host);
+        try {
+            recovery.restore(apply, raft.status());
+            snapshots = new SnapshotWork(
+                    PartSettings.snapshotPolicy(config),
+                    host.addresses()::nodeIds,
+                    host.clock(),
+                    new LocalReplica(raft, log, origin, recovery.snapshots(), apply),
+                    host.replies(),
+                    host.snapshots());
+            states = new StateComparison(config, host.clock(), raft, apply, counters);
+        } catch (final RuntimeException | Error e) {
+            apply.closeTimers();
+            throw e;
+        }
+    }
+
+    private ApplyAgent applyAgent(final HostServices host) {
+        return new ApplyAgent(
+                recovery.log().newAppenderCursor(),
+                stateMachine,
+                new SessionTable(PartSettings.initialReplyBytes(config)),
+                new MembershipApplier(config.nodeId(), raft, adminRequests, this::onMembership),
+                reads,
+                host.replies(),
+                host.gatewayId(),
+                config.getInt(NodeSetting.APPLY_BATCH),
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
+    }
+
+    /** Creates the handler for the messages of other members. */
+    public FrameHandler newDispatcher(final AnnouncementHandler addresses, final NetworkCounters networkCounters) {
+        final PeerDispatcher dispatcher = new PeerDispatcher(
+                raft,
+                peerOrigins,
+                log,
+                snapshots.messages(),
+                reports,
+                states,
+                addresses,
+                Replica.GROUP_ID,
+                networkCounters);
+        dispatcher.compareStamps(stamps);
+        dispatcher.compareExceptions(states.exceptions());
+        if (config.isOn(NodeSetting.WITNESS)) {
+            dispatcher.storeNoPayloads();
+        }
+        return dispatcher;
+    }
+
+    /** Called after the core has received a membership from an entry or a snapshot. */
+    void onMembership() {
+        witnessRule.checkOwnRole();
+        zones.update();
+    }
+
+    private boolean isTooOld(final int peerId) {
+        return features.isTooOld(peerId, apply.commandVersion());
+    }
+
+    /** Returns the newest command version that this node can apply. */
+    public int newestCommandVersion() {
+        return newestCommandVersion;
+    }
+
+    public NodeConfig config() {
+        return config;
+    }
+
+    public NodeRecovery recovery() {
+        return recovery;
+    }
+
+    public QueuedLog log() {
+        return log;
+    }
+
+    public LogOrigin origin() {
+        return origin;
+    }
+
+    public PublishedStatus status() {
+        return status;
+    }
+
+    public StateMachine stateMachine() {
+        return stateMachine;
+    }
+
+    public NodeCounters counters() {
+        return counters;
+    }
+
+    public Raft raft() {
+        return raft;
+    }
+
+    public PeerOrigins peerOrigins() {
+        return peerOrigins;
+    }
+
+    TermStamps stamps() {
+        return stamps;
+    }
+
+    public Zones zones() {
+        return zones;
+    }
+
+    public PeerIndexes peerIndexes() {
+        return peerIndexes;
+    }
+
+    PeerReports reports() {
+        return reports;
+    }
+
+    public Features features() {
+        return features;
+    }
+
+    public AdminRequests adminRequests() {
+        return adminRequests;
+    }
+
+    public GracefulStop gracefulStop() {
+        return gracefulStop;
+    }
+
+    ReadQueue reads() {
+        return reads;
+    }
+
+    public ApplyAgent apply() {
+        return apply;
+    }
+
+    public SnapshotWork snapshots() {
+        return snapshots;
+    }
+
+    public StateComparison states() {
+        return states;
+    }
+}

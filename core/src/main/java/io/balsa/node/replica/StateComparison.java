@@ -1,0 +1,231 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.StateHashes;
+import io.balsa.client.StateDifference;
+import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import io.balsa.consensus.Origins;
+import io.balsa.consensus.Raft;
+import io.balsa.network.Feature;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.node.replica.peers.StateHashHandler;
+import io.balsa.node.status.NodeCounters;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause of a difference
+ * is a state machine that is not deterministic.
+ *
+ * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and each node sends its newest hash to the others. If a node has
+ * not reached the index of a received hash yet, it compares the hash later. To prevent false reports, it compares only under these
+ * conditions:
+ *
+ * <ul>
+ *   <li>The logs of both nodes have the same origin (the random id of a log).
+ *   <li>Both state machines report the same command version. Builds with different versions may compute different hashes.
+ *   <li>Both nodes use at least the protocol version {@link Feature#COMPARABLE_HASHES}.
+ *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
+ * </ul>
+ *
+ * <p>The reports also include the differences that the {@link ExceptionComparison} finds.
+ *
+ * <p>Threading: the consensus duty cycle. Allocates memory only for a report or a new peer.
+ */
+public final class StateComparison implements StateHashHandler {
+    private final int nodeId;
+    private final Raft raft;
+    private final Origins origins;
+    private final ApplyAgent apply;
+    private final StateHashes own;
+    private final NodeCounters counters;
+    private final ExceptionComparison exceptions;
+    /** All peers that have been connected at any time since this node started. */
+    private Replica[] others = {};
+
+    private long comparedIndex;
+    private @Nullable PeerPublisher publisher;
+
+    /** What this node knows about the state of another node. */
+    private static final class Replica {
+        private final int nodeId;
+        /** Index of the last hash that was sent on the current connection. */
+        private long toldIndex;
+        /** Index of the received hash that was not compared yet, 0 for none. */
+        private long heardIndex;
+
+        private long heardHash;
+        private int heardVersion;
+        /** Index at which the states were last equal, 0 for none. */
+        private long equalIndex;
+        /** First index at which the states differed, 0 if they were equal at the last comparison. */
+        private long differentIndex;
+
+        Replica(final int nodeId) {
+            this.nodeId = nodeId;
+        }
+    }
+
+    StateComparison(
+            final NodeConfig config,
+            final NanoClock clock,
+            final Raft raft,
+            final ApplyAgent apply,
+            final NodeCounters counters) {
+        nodeId = config.nodeId();
+        this.raft = raft;
+        origins = raft.origins();
+        this.apply = apply;
+        this.counters = counters;
+        exceptions = new ExceptionComparison(config, raft, apply);
+        own = apply.hashes();
+        own.takeEvery(
+                config.get(NodeSetting.STATE_COMPARE_ENTRIES),
+                clock,
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.STATE_COMPARE_PAUSE_MS)));
+        // If the hash is slow, all nodes should pause together. Otherwise, each one is elected in turn and then pauses.
+        own.beforeFirstStateHash(exceptions::announceCommit);
+    }
+
+    /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
+    void connect(final PeerPublisher newPublisher) {
+        publisher = newPublisher;
+        exceptions.connect(newPublisher);
+    }
+
+    ExceptionComparison exceptions() {
+        return exceptions;
+    }
+
+    void tick() {
+        exceptions.tick();
+        int different = 0;
+        for (final Replica other : others) {
+            tell(other);
+            compare(other);
+            different += isDifferent(other) ? 1 : 0;
+        }
+        counters.onStatesCompared(different, comparedIndex);
+    }
+
+    private void tell(final Replica other) {
+        final long index = own.newestIndex();
+        if (publisher != null
+                && index != 0
+                && index != other.toldIndex
+                && isComparable(other)
+                && publisher.sendStateHash(other.nodeId, own.commandVersion(), index, own.at(index))) {
+            other.toldIndex = index;
+        }
+    }
+
+    private boolean isComparable(final Replica other) {
+        return publisher != null && Feature.COMPARABLE_HASHES.isIn(publisher.versionWith(other.nodeId));
+    }
+
+    private void compare(final Replica other) {
+        final long index = other.heardIndex;
+        if (index == 0 || index > apply.appliedIndex()) {
+            return;
+        }
+        other.heardIndex = 0;
+        final long hash = own.at(index);
+        if (!StateHashes.areComparable(hash, other.heardHash)
+                || other.heardVersion != own.commandVersion()
+                || !origins.isSame(other.nodeId)) {
+            return;
+        }
+        comparedIndex = Math.max(comparedIndex, index);
+        if (hash != other.heardHash) {
+            onDifferent(other, index);
+        } else {
+            onEqual(other, index);
+        }
+    }
+
+    private void onDifferent(final Replica other, final long index) {
+        if (other.differentIndex == 0) {
+            // After a restart, the other node may send a differing hash for an index at which the states were equal
+            // before. The last equal index is then no longer valid.
+            other.equalIndex = other.equalIndex < index ? other.equalIndex : 0;
+            other.differentIndex = index;
+            NodeEvents.statesDiffer(nodeId, other.nodeId, other.equalIndex, index);
+        }
+    }
+
+    private void onEqual(final Replica other, final long index) {
+        if (other.differentIndex != 0) {
+            NodeEvents.statesEqualAgain(nodeId, other.nodeId, index);
+        }
+        other.differentIndex = 0;
+        other.equalIndex = index;
+    }
+
+    /** Returns whether a current member has a different state. A removed node is ignored. */
+    private boolean isDifferent(final Replica other) {
+        return differentIndexOf(other) != 0 && raft.membership().contains(other.nodeId);
+    }
+
+    private long differentIndexOf(final Replica other) {
+        return other.differentIndex != 0 ? other.differentIndex : exceptions.differentIndex(other.nodeId);
+    }
+
+    /**
+     * Adds the {@link StateDifference} to a status reply: how many members have a different state, and where the earliest difference began.
+     */
+    public void fill(final StatusReplyEncoder reply) {
+        int count = 0;
+        long equalIndex = 0;
+        long differentIndex = 0;
+        for (final Replica other : others) {
+            if (isDifferent(other)) {
+                count++;
+                if (differentIndex == 0 || differentIndexOf(other) < differentIndex) {
+                    differentIndex = differentIndexOf(other);
+                    equalIndex = Math.min(other.equalIndex, differentIndex - 1);
+                }
+            }
+        }
+        reply.differentStates(count).equalStateIndex(equalIndex).differentStateIndex(differentIndex);
+    }
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        final Replica other = other(peerId);
+        if (other != null) {
+            other.toldIndex = 0;
+            other.heardIndex = 0;
+        } else {
+            others = Arrays.copyOf(others, others.length + 1);
+            others[others.length - 1] = new Replica(peerId);
+        }
+    }
+
+    /**
+     * Stores a received hash, and ignores later hashes of that member until the stored one is compared. If each new hash replaced the
+     * stored one, a node that is behind might never reach the index of a stored hash.
+     */
+    @Override
+    public void onStateHash(final int from, final int commandVersion, final long index, final long hash) {
+        final Replica other = other(from);
+        if (other != null && other.heardIndex == 0 && isComparable(other)) {
+            other.heardIndex = index;
+            other.heardHash = hash;
+            other.heardVersion = commandVersion;
+        }
+    }
+
+    private @Nullable Replica other(final int id) {
+        for (final Replica other : others) {
+            if (other.nodeId == id) {
+                return other;
+            }
+        }
+        return null;
+    }
+}

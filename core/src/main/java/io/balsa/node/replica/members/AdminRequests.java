@@ -1,0 +1,234 @@
+package io.balsa.node.replica.members;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.Refusal;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.log.LogStore;
+import io.balsa.node.ChangeException;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.status.PublishedStatus;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/**
+ * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes the requests to the core and completes
+ * their futures. A future completes only after the {@link io.balsa.node.NodeStatus} shows the change, because callers read the status right afterwards.
+ *
+ * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
+ */
+public final class AdminRequests {
+    private static final String TRANSFER = "leadership transfer to node ";
+
+    /** A request that was not started yet. */
+    private record Request(Runnable begin, Consumer<ChangeException> fail) {}
+
+    /** A transfer of leadership in progress. */
+    private record Transfer(int targetId, CompletableFuture<Void> done) {}
+
+    private final int nodeId;
+    private final Raft raft;
+    private final HandOver handOver;
+    private final PublishedStatus status;
+    private final MembershipRequests memberships;
+    private final Newcomers newcomers;
+    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+    /** Leadership transfers in progress, in the order in which the consensus core will end them. */
+    private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
+
+    private volatile boolean closed;
+
+    /**
+     * Creates the handler of a node.
+     *
+     * @param isConnected returns whether a node is connected
+     * @param isTooOld returns whether a node is known to be too old for the active command version
+     */
+    public AdminRequests(
+            final NodeConfig config,
+            final Raft raft,
+            final PublishedStatus status,
+            final LogStore log,
+            final Addresses addresses,
+            final IntPredicate isConnected,
+            final IntPredicate isTooOld,
+            final WitnessRule witnessRule) {
+        nodeId = config.nodeId();
+        this.raft = raft;
+        handOver = new HandOver(raft);
+        this.status = status;
+        memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
+        newcomers = new Newcomers(config, raft.status(), addresses);
+    }
+
+    /** Returns the hand-over, which operators share with the policies of the node. */
+    public HandOver handOver() {
+        return handOver;
+    }
+
+    /** Requests a membership change; see {@link io.balsa.node.RaftNode#changeMembership}. */
+    public CompletableFuture<Membership> changeMembership(final MembershipChange wanted) {
+        memberships.check(wanted);
+        final CompletableFuture<Membership> done = new CompletableFuture<>();
+        ask(new Request(() -> memberships.begin(wanted, done), done::completeExceptionally));
+        return done;
+    }
+
+    /** See {@link MembershipRequests#leavesQuorum}. Only the consensus duty cycle may call this. */
+    boolean leavesQuorum(final MembershipChange wanted) {
+        return memberships.leavesQuorum(wanted);
+    }
+
+    /**
+     * Asks the cluster to add a learner that is not running yet; see {@link Newcomers}.
+     *
+     * @param wantedId id for the new node, 0 for any
+     * @return a future that completes with the settings for the new node
+     */
+    public CompletableFuture<String> join(final int wantedId) {
+        final CompletableFuture<String> done = new CompletableFuture<>();
+        ask(new Request(() -> beginJoin(wantedId, done), done::completeExceptionally));
+        return done;
+    }
+
+    private void beginJoin(final int wantedId, final CompletableFuture<String> done) {
+        if (!raft.isLeader()) {
+            done.completeExceptionally(ChangeException.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
+            return;
+        }
+        final int newId;
+        try {
+            newId = newcomers.chooseId(wantedId);
+        } catch (final IllegalArgumentException e) {
+            done.completeExceptionally(e);
+            return;
+        }
+        final CompletableFuture<Membership> added = new CompletableFuture<>();
+        final CompletableFuture<Membership> unused = added.whenComplete((membership, failure) -> {
+            if (failure == null) {
+                done.complete(newcomers.onAdded(newId));
+            } else {
+                done.completeExceptionally(failure);
+            }
+        });
+        memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
+    }
+
+    /** Lets this leader commit the first entry of its term even if the entry is stored in only one zone; see {@code ZoneRule}. */
+    void commitFirstEntryInOneZone() {
+        memberships.commitFirstEntryInOneZone();
+    }
+
+    /** Requests a leadership transfer; see {@link io.balsa.node.RaftNode#transferLeadership}. */
+    public CompletableFuture<Void> transferLeadership(final int targetId) {
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        ask(new Request(() -> begin(targetId, done), done::completeExceptionally));
+        return done;
+    }
+
+    private void ask(final Request request) {
+        requests.add(request);
+        // This method adds the request and then reads "closed". close() sets "closed" and then empties the queue. So at
+        // least one of the two methods sees the request.
+        if (closed) {
+            refuseRequests();
+        }
+    }
+
+    /** Returns whether there are new requests. */
+    public boolean isPending() {
+        return !requests.isEmpty();
+    }
+
+    /**
+     * Starts the new requests. Requests that arrive meanwhile wait for the next cycle. Otherwise this cycle could run forever, because the
+     * callback of a rejected request may send that request again.
+     */
+    public int doWork() {
+        int work = memberships.confirm();
+        for (int count = requests.size(); count > 0; count--) {
+            final Request request = requests.poll();
+            // A callback may have closed the node, which empties the queue.
+            if (request != null) {
+                request.begin().run();
+                work++;
+            }
+        }
+        return work + memberships.admit();
+    }
+
+    /**
+     * Handles a tick.
+     *
+     * @param isStuck whether this node is leader but cannot commit, see {@link io.balsa.node.replica.leadership.StuckCommits}
+     */
+    public void tick(final boolean isStuck) {
+        memberships.tick();
+        if (isStuck) {
+            memberships.onStuck();
+        }
+    }
+
+    private void begin(final int targetId, final CompletableFuture<Void> done) {
+        final int refusal = handOver.start(HandOver.Reason.OPERATOR, targetId);
+        if (refusal < 0) {
+            done.completeExceptionally(ChangeException.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
+        } else {
+            transfers.add(new Transfer(targetId, done));
+        }
+    }
+
+    /** Handles a membership entry that was applied. */
+    public void onMembership(final long index, final Membership before, final Membership now) {
+        status.update(raft);
+        memberships.onApplied(index, before, now);
+    }
+
+    /**
+     * Handles the end of a leadership transfer. Completes requests from the front of the queue, as long as their target is
+     * {@code targetId}. For example, if the requested targets are 2, 3, 2, the end of the first transfer completes only the first request.
+     */
+    public void onTransferEnded(final int targetId, final boolean succeeded) {
+        status.update(raft);
+        while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {
+            end(transfers.remove(), succeeded);
+        }
+    }
+
+    private void end(final Transfer transfer, final boolean succeeded) {
+        if (succeeded) {
+            transfer.done().complete(null);
+        } else {
+            transfer.done()
+                    .completeExceptionally(ChangeException.unknown(
+                            TRANSFER + transfer.targetId(), nodeId, "the target node did not become leader in time"));
+        }
+    }
+
+    /** Handles a change of the role or term. */
+    public void onRoleChange() {
+        memberships.onRoleChange();
+    }
+
+    /** Fails all open requests, and all later ones. */
+    public void close() {
+        closed = true;
+        refuseRequests();
+        memberships.close();
+        while (!transfers.isEmpty()) {
+            end(transfers.remove(), false);
+        }
+    }
+
+    private void refuseRequests() {
+        for (Request request = requests.poll(); request != null; request = requests.poll()) {
+            request.fail().accept(ChangeException.stopped(nodeId));
+        }
+    }
+}

@@ -1,0 +1,404 @@
+package io.balsa.node.replica.members;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.MembershipCodec;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.Refusal;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.consensus.progress.Progress;
+import io.balsa.consensus.progress.ProgressState;
+import io.balsa.consensus.quorum.JointQuorum;
+import io.balsa.consensus.quorum.VoteResult;
+import io.balsa.log.LogStore;
+import io.balsa.node.ChangeException;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
+ *
+ * <p>Once the future is complete, the former voters may be stopped, and any minority of the new voters may fail. The cluster must survive
+ * this, even if the leader is one of those nodes. So before the future completes, the remaining voters must know that the change is
+ * committed. Otherwise they would wait for the votes of the former voters forever.
+ *
+ * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
+ * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
+ * its role until then, even if it is no longer a voter.
+ *
+ * <p>Threading: the consensus duty cycle, except for {@link #check}.
+ */
+public final class MembershipRequests {
+    private static final String CHANGE = "membership change";
+
+    /** A change that is in the log and not complete yet. */
+    private record Change(long index, long term, CompletableFuture<Membership> done) {}
+
+    private final int nodeId;
+    private final Raft raft;
+    private final LogStore log;
+    private final Supplier<List<Member>> addresses;
+    private final IntPredicate isConnected;
+    private final IntPredicate isTooOld;
+    private final ZoneRule zoneRule;
+    private final WitnessRule witnessRule;
+    private final MembershipCodec codec = new MembershipCodec();
+    private final List<Change> changes = new ArrayList<>();
+    private final List<VoterAdmission> admissions = new ArrayList<>();
+    private final int electionTicks;
+    /** A change fails if its new voter stores no further entries for this number of ticks. */
+    private final int storeTicks;
+
+    private boolean confirmationOwed;
+    private MembershipChange confirmation = VoterAdmission.NOTHING;
+
+    /**
+     * Creates the handler.
+     *
+     * @param addresses returns the nodes whose addresses are known; any thread may call it
+     * @param isConnected returns whether a node is connected
+     * @param isTooOld returns whether a node is known to be too old for the active command version
+     */
+    public MembershipRequests(
+            final NodeConfig config,
+            final Raft raft,
+            final LogStore log,
+            final Supplier<List<Member>> addresses,
+            final IntPredicate isConnected,
+            final IntPredicate isTooOld,
+            final WitnessRule witnessRule) {
+        this.witnessRule = witnessRule;
+        this.addresses = addresses;
+        nodeId = config.nodeId();
+        this.raft = raft;
+        this.log = log;
+        this.isConnected = isConnected;
+        this.isTooOld = isTooOld;
+        zoneRule = new ZoneRule(nodeId, raft, isConnected);
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        storeTicks = config.getInt(NodeSetting.SYNC_STALL_MS) / config.getInt(NodeSetting.TICK_MS) + 3 * electionTicks;
+    }
+
+    /**
+     * Checks whether a change is possible at all. Any thread may call this on any node.
+     *
+     * @throws IllegalArgumentException if the change is never possible
+     */
+    public void check(final MembershipChange wanted) {
+        if (wanted.operationCount() > MembershipCodec.MAX_OPERATIONS) {
+            throw new IllegalArgumentException("too many operations in a membership change: count="
+                    + wanted.operationCount() + ", max=" + MembershipCodec.MAX_OPERATIONS);
+        }
+        for (int i = 0; i < wanted.operationCount(); i++) {
+            final int joiningId = wanted.nodeId(i);
+            final Operation operation = wanted.operation(i);
+            if (joins(operation)
+                    && joiningId != 0
+                    && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
+                throw new IllegalArgumentException("the address of the node that joins is unknown: nodeId=" + joiningId
+                        + ", members=" + addresses.get()
+                        + "; start it with the setting 'advertise', or add it to the setting 'members' of all nodes");
+            }
+        }
+    }
+
+    /** Starts a change. The change may have to wait until a majority of the resulting voters has caught up with the leader's log. */
+    public void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
+        final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
+        final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
+        if (tooOldId != 0) {
+            done.completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
+            return;
+        }
+        final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, isConnected);
+        if (!proceed(admission)) {
+            admissions.add(admission);
+        }
+    }
+
+    /** See {@link ZoneRule#suspendForFirstCommit}. */
+    void commitFirstEntryInOneZone() {
+        zoneRule.suspendForFirstCommit();
+    }
+
+    /**
+     * Returns whether enough voters are connected to form a majority after a change. If commits need two zones, the connected voters must
+     * also cover two zones.
+     */
+    boolean leavesQuorum(final MembershipChange wanted) {
+        return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
+    }
+
+    /** Returns the id of a joining node whose release is too old, 0 for none. If that node were added, it would stop immediately. */
+    private int tooOldId(final MembershipChange wanted) {
+        for (int i = 0; i < wanted.operationCount(); i++) {
+            final int joiningId = wanted.nodeId(i);
+            if (joins(wanted.operation(i)) && !raft.membership().contains(joiningId) && isTooOld.test(joiningId)) {
+                return joiningId;
+            }
+        }
+        return 0;
+    }
+
+    private static boolean joins(final Operation operation) {
+        return operation != Operation.REMOVE && operation != Operation.UPDATE;
+    }
+
+    /**
+     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. If the change were made, the cluster
+     * could commit nothing, not even the removal of that voter.
+     */
+    private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
+        final Membership now = raft.membership();
+        final Membership next = MembershipChanger.applyIfAllowed(now, wanted);
+        long availableMask = 0;
+        int missingId = 0;
+        for (int slot = 0; slot < next.memberCount(); slot++) {
+            final int memberId = next.memberAt(slot);
+            if (memberId == nodeId || isAvailable.test(memberId)) {
+                availableMask |= 1L << slot;
+            } else if (next.isVoter(memberId)) {
+                missingId = memberId;
+            }
+        }
+        final boolean isSafe = Arrays.equals(now.voters(), next.voters())
+                || JointQuorum.vote(next, availableMask, 0) == VoteResult.WON;
+        return isSafe ? 0 : missingId;
+    }
+
+    /**
+     * Returns the id of a voter that is needed for a majority after the change, but whose log has not reached {@code index}. Returns 0 if
+     * there is none.
+     */
+    private int neededId(final MembershipChange wanted, final long index) {
+        return neededId(wanted, memberId -> {
+            final int slot = raft.membership().slotOf(memberId);
+            final Progress progress = slot < 0 ? null : raft.status().progressAt(slot);
+            // Trust matchIndex only in the state REPLICATE. After a broken connection, the member may have lost entries
+            // that it had acknowledged before.
+            return progress != null && progress.state() == ProgressState.REPLICATE && progress.matchIndex() >= index;
+        });
+    }
+
+    /** Returns the voters that a change adds. If the change is not possible, returns an empty array; the core reports the reason later. */
+    private int[] newVoters(final MembershipChange wanted) {
+        final Membership now = raft.membership();
+        return Arrays.stream(MembershipChanger.applyIfAllowed(now, wanted).voters())
+                .filter(voterId -> voterId != nodeId && !now.isVoter(voterId))
+                .toArray();
+    }
+
+    /** Continues the changes that wait for new voters. Returns the number of changes that no longer wait. */
+    public int admit() {
+        zoneRule.noteCommits();
+        final int count = admissions.size();
+        if (count > 0) {
+            admissions.removeIf(this::proceed);
+        }
+        return count - admissions.size();
+    }
+
+    private boolean proceed(final VoterAdmission admission) {
+        // Check again whether a new voter runs a release that is too old. That voter may have connected only after the
+        // request.
+        final int tooOldId = admission.newVoter(isTooOld);
+        if (tooOldId != 0) {
+            admission.done().completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
+            return true;
+        }
+        if (admission.isOverruled()) {
+            admission.done().completeExceptionally(ChangeException.overruled(CHANGE, nodeId));
+            return true;
+        }
+        final ChangeException objection = raft.isLeader() ? witnessRule.objection(admission.wanted()) : null;
+        if (objection != null) {
+            admission.done().completeExceptionally(objection);
+            return true;
+        }
+        final long index = admission.proceed(change -> append(
+                change.liftsZoneRule() ? zoneRule.suspend() : witnessRule.safeForm(change), admission.startIndex()));
+        if (index != 0) {
+            onProposed(index, admission);
+        }
+        return index != 0;
+    }
+
+    public void tick() {
+        if (!admissions.isEmpty()) {
+            admissions.removeIf(this::isGivenUp);
+        }
+    }
+
+    private boolean isGivenUp(final VoterAdmission admission) {
+        admission.tick();
+        final boolean isAbsent = admission.absentTicks() > electionTicks;
+        final boolean isGivenUp = isAbsent || admission.idleTicks() > storeTicks;
+        if (isGivenUp) {
+            admission
+                    .done()
+                    .completeExceptionally(
+                            isAbsent
+                                    ? ChangeException.absent(CHANGE, nodeId, admission.absentId())
+                                    : refused(Refusal.NOT_CAUGHT_UP, admission));
+        }
+        return isGivenUp;
+    }
+
+    /** @param index index of the entry, or a {@link Refusal} */
+    private void onProposed(final long index, final VoterAdmission admission) {
+        if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
+            // The two-zone rule is already off, so the request succeeds without an entry. Do not append an empty entry,
+            // because it would end the joint membership.
+            admission.done().complete(raft.membership());
+        } else if (index < 0) {
+            admission.done().completeExceptionally(refused((int) index, admission));
+        } else {
+            changes.add(new Change(index, raft.term(), admission.done()));
+        }
+    }
+
+    private ChangeException refused(final int refusal, final VoterAdmission admission) {
+        if (refusal == Refusal.ZONES) {
+            return ChangeException.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
+        }
+        final int neededId =
+                switch (refusal) {
+                    case Refusal.NOT_CONNECTED -> neededId(admission.wanted(), isConnected);
+                    case Refusal.NOT_CAUGHT_UP -> neededId(admission.wanted(), admission.startIndex());
+                    default -> 0;
+                };
+        return neededId == 0
+                ? ChangeException.refused(CHANGE, nodeId, refusal, raft.leaderId())
+                : ChangeException.needed(CHANGE, nodeId, refusal, neededId);
+    }
+
+    /**
+     * Appends an entry. An entry with an empty payload ends a joint membership; outside a joint membership, it has no effect. All nodes
+     * have space for an empty entry, even with a full disk.
+     *
+     * @param storedIndex index up to which a majority of the resulting voters must have the log
+     * @return index of the entry, or a {@link Refusal}
+     */
+    private long append(final MembershipChange change, final long storedIndex) {
+        final boolean isEmpty = change.leavesJoint() || change.equals(VoterAdmission.NOTHING);
+        final int length = isEmpty ? 0 : MembershipCodec.encodedLength(change);
+        final int refusal = isEmpty ? 0 : refusalOf(change, EntryFrame.alignedLength(length), storedIndex);
+        final long index = refusal == 0 ? raft.proposeMembership(change, length) : refusal;
+        if (index > 0) {
+            final UnsafeBuffer payload = new UnsafeBuffer(new byte[length]);
+            if (length > 0) {
+                codec.encode(change, payload, 0);
+            }
+            log.append(index, raft.term(), EntryType.MEMBERSHIP, payload, 0, length);
+        }
+        return index;
+    }
+
+    /** Returns the reason to reject a change before it reaches the core, or 0 if there is none. */
+    private int refusalOf(final MembershipChange change, final int frameBytes, final long storedIndex) {
+        if (neededId(change, isConnected) != 0) {
+            return Refusal.NOT_CONNECTED;
+        }
+        // At the start of its term, the leader does not know which entries the others have. The next two checks can be
+        // skipped at that time, because the core rejects all changes until an entry of this term is committed.
+        final boolean hasBegun = raft.status().termAt(raft.commitIndex()) == raft.term();
+        if (hasBegun && neededId(change, storedIndex) != 0) {
+            return Refusal.NOT_CAUGHT_UP;
+        }
+        if (hasBegun && !zoneRule.allows(change)) {
+            return Refusal.ZONES;
+        }
+        return log.canTake(frameBytes) ? 0 : Refusal.BACK_PRESSURED;
+    }
+
+    /**
+     * Appends the entry that tells the voters that a change is committed, if such an entry is due. If the core rejects the entry, the next
+     * cycle tries again.
+     */
+    int confirm() {
+        if (!confirmationOwed || (raft.isLeader() && append(confirmation, 0) < 0)) {
+            return 0;
+        }
+        confirmationOwed = false;
+        return 1;
+    }
+
+    /**
+     * Handles an applied membership entry. If the entry starts a joint membership that ends automatically, the change is not complete until
+     * the joint membership has ended.
+     */
+    void onApplied(final long index, final Membership before, final Membership now) {
+        if (!raft.isLeader() || (now.isJoint() && now.autoLeave())) {
+            return;
+        }
+        confirmationOwed = changesQuorum(before, now);
+        if (confirmationOwed) {
+            // The confirmation is normally an empty entry, but that entry would end a joint membership. So in a joint
+            // membership, repeat the change of the two-zone rule instead. No other change needs a confirmation there.
+            confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
+            return;
+        }
+        if (!now.isVoter(nodeId)) {
+            raft.stepDown();
+        }
+        changes.removeIf(change -> {
+            final boolean isApplied = change.index() <= index;
+            if (isApplied) {
+                change.done().complete(now);
+            }
+            return isApplied;
+        });
+    }
+
+    /**
+     * Returns whether a change alters which sets of voters form a quorum. Entering a joint membership does not count, because the majority
+     * of the old voters is still needed.
+     */
+    private static boolean changesQuorum(final Membership before, final Membership now) {
+        if (before.needsTwoZones() != now.needsTwoZones()) {
+            return true;
+        }
+        return !now.isJoint() && (before.isJoint() || !Arrays.equals(before.voters(), now.voters()));
+    }
+
+    /**
+     * Handles a change of the role or term. If this node is no longer leader, the outcome of its pending changes is unknown: it depends on
+     * the next leader.
+     */
+    void onRoleChange() {
+        changes.removeIf(change ->
+                (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));
+    }
+
+    /**
+     * Called while this leader cannot commit. That state may last a long time. So the method reports an unknown outcome for all changes
+     * that are in the log but not complete.
+     */
+    void onStuck() {
+        changes.removeIf(change -> forsake(
+                change.done(),
+                "the other members do not store new entries: their disks may be full or a zone may be down"));
+    }
+
+    void close() {
+        changes.removeIf(change -> forsake(change.done(), "the node stops"));
+        admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeException.stopped(nodeId)));
+        admissions.clear();
+    }
+
+    private boolean forsake(final CompletableFuture<Membership> done, final String why) {
+        done.completeExceptionally(ChangeException.unknown(CHANGE, nodeId, why));
+        return true;
+    }
+}

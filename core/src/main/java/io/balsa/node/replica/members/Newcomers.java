@@ -1,0 +1,101 @@
+package io.balsa.node.replica.members;
+
+import io.balsa.codec.ClientFrame;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides the id and the settings of a node that joins. The node is not running yet. It announces its address when it starts.
+ *
+ * <p>Two nodes must never get the same id, because that id could then vote twice in a term. So the leader must propose the new learner
+ * directly after {@link #chooseId}. The leader must not return the id before this proposal is committed. The core accepts the proposal only
+ * if no other membership change is pending.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class Newcomers {
+    private final NodeConfig config;
+    private final RaftStatus raft;
+    private final Addresses addresses;
+
+    Newcomers(final NodeConfig config, final RaftStatus raft, final Addresses addresses) {
+        this.config = config;
+        this.raft = raft;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Returns the id for a new node.
+     *
+     * @param wantedId the requested id, or 0 to get an id that was never used, as far as this node knows
+     * @throws IllegalArgumentException if the id is in use, or no node can join this cluster; the message says what to do
+     */
+    int chooseId(final int wantedId) {
+        members().forEach(this::checkCanWelcome);
+        final Membership membership = raft.membership();
+        final int highestId = Math.max(
+                addresses.highestId(),
+                IntStream.concat(IntStream.of(config.firstMembers()), IntStream.of(membership.members()))
+                        .max()
+                        .orElse(0));
+        final int nodeId = wantedId != 0 ? wantedId : highestId + 1;
+        if (nodeId < 1) {
+            throw new IllegalArgumentException(
+                    "invalid id for a new node: nodeId=" + nodeId + "; choose an unused id of 1 or higher");
+        }
+        // Accept an id that belongs to a learner with no address. An earlier attempt of this request may have added
+        // that learner, and the answer to that attempt may have been lost.
+        if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
+            throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
+                    + "; choose another id, or remove that member first");
+        }
+        if (settingsOf(nodeId).getBytes(StandardCharsets.UTF_8).length > ClientFrame.MAX_TEXT_LENGTH) {
+            throw new IllegalArgumentException("the addresses of the members do not fit into one reply: maxBytes="
+                    + ClientFrame.MAX_TEXT_LENGTH
+                    + "; write the new node's settings file yourself, start the node,"
+                    + " and then run 'balsa cluster add I --at ADDRESSES'");
+        }
+        return nodeId;
+    }
+
+    private void checkCanWelcome(final Member member) {
+        if (addresses.isTooOld(member.nodeId())) {
+            throw new IllegalArgumentException("a member cannot learn the address of a new node, because the member's"
+                    + " protocol version is too old: nodeId=" + member.nodeId()
+                    + "; restart that member with this release and without peer.version");
+        }
+        if (member.isWildcard()) {
+            throw new IllegalArgumentException(
+                    "a new node would not be able to connect to the wildcard address of a member: member=" + member
+                            + "; set 'advertise' and 'bind' for that member, and restart it");
+        }
+    }
+
+    /** Records that an id is in use. Called after the learner with this id was added. Returns the settings of the new node. */
+    String onAdded(final int nodeId) {
+        addresses.reserve(nodeId);
+        return settingsOf(nodeId);
+    }
+
+    /** Returns the settings with which a new node finds the cluster, in the form of a properties file. */
+    private String settingsOf(final int nodeId) {
+        return "cluster.id=" + config.clusterId() + "\nnode.id=" + nodeId + "\nmembers="
+                + members().stream()
+                        .filter(member -> member.nodeId() != nodeId)
+                        .map(Member::toString)
+                        .collect(Collectors.joining(","))
+                + "\nfirst.members=" + config.toProperties().getProperty("first.members") + "\n";
+    }
+
+    private List<Member> members() {
+        return addresses.members().stream()
+                .filter(member -> raft.membership().contains(member.nodeId()))
+                .toList();
+    }
+}

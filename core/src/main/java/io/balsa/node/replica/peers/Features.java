@@ -1,0 +1,82 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
+import io.balsa.network.ProtocolVersions;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * Decides what a group may use, given the releases of its members. {@link Feature} has the table.
+ *
+ * <p>Only the current connections count. An earlier report may be outdated, because a member may have been downgraded since then.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class Features {
+    private final int nodeId;
+    private final RaftStatus raft;
+    private final PeerReports reports;
+    private IntUnaryOperator versionOf = peerId -> ProtocolVersions.NONE;
+
+    public Features(final int nodeId, final RaftStatus raft, final PeerReports reports) {
+        this.nodeId = nodeId;
+        this.raft = raft;
+        this.reports = reports;
+    }
+
+    /** Sets the source of each peer's protocol version. Until then, no peer is connected. */
+    public void connect(final IntUnaryOperator versions) {
+        versionOf = versions;
+    }
+
+    /** Returns whether a peer is connected and has sent its first message, which contains its newest command version. */
+    public boolean isConnected(final int peerId) {
+        return versionOf.applyAsInt(peerId) != ProtocolVersions.NONE && reports.hasHeardFrom(peerId);
+    }
+
+    /** Returns whether a connected peer runs as a witness. */
+    public boolean isWitness(final int peerId) {
+        return reports.isWitness(peerId);
+    }
+
+    /** Returns whether no other member keeps a feature off. */
+    public boolean isAllowed(final Feature feature) {
+        return blockerMask(feature, raft.membership()) == 0;
+    }
+
+    /** Returns whether a peer keeps a feature off. */
+    public boolean isBlockedBy(final int peerId, final Feature feature) {
+        return peerId != nodeId && feature.isBlockedBy(versionOf.applyAsInt(peerId));
+    }
+
+    /** Returns one bit for the slot of each other member that keeps a feature off. */
+    public long blockerMask(final Feature feature, final Membership members) {
+        long mask = 0;
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            mask |= isBlockedBy(members.memberAt(slot), feature) ? 1L << slot : 0;
+        }
+        return mask;
+    }
+
+    /** Returns the newest command version that all members can apply. These versions belong to the service, so no table lists them. */
+    public int commonCommandVersion(final int ownVersion) {
+        final Membership members = raft.membership();
+        int newest = isAllowed(Feature.COMMAND_VERSIONS) ? ownVersion : 0;
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            if (members.memberAt(slot) != nodeId) {
+                newest = Math.min(newest, reports.commandVersionOf(members.memberAt(slot)));
+            }
+        }
+        return newest;
+    }
+
+    /** Returns whether a peer is known to lack something that the group already uses. */
+    public boolean isTooOld(final int peerId, final int activeCommandVersion) {
+        final Membership members = raft.membership();
+        return isConnected(peerId)
+                && (reports.commandVersionOf(peerId) < activeCommandVersion
+                        || (members.witnessMask() != 0 && isBlockedBy(peerId, Feature.WITNESSES))
+                        || (members.needsTwoZones() && isBlockedBy(peerId, Feature.ZONES)));
+    }
+}

@@ -1,0 +1,113 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.log.state.ReplicaState;
+import io.balsa.node.events.NodeEvents;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.Agent;
+
+/**
+ * Stores the highest committed index that each other member has reported, also across restarts.
+ *
+ * <p>If the disk of a node was replaced by an older copy or emptied, the node cannot detect this by itself. The node could then vote for a
+ * candidate that lacks entries which the node had acknowledged. So the other members remember how far the node's log had reached, and
+ * report that index to the node; see {@link PeerReports}.
+ *
+ * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
+ */
+public final class PeerIndexes implements Agent {
+    /** The highest log index that another node has reported for its own log. */
+    static final class HeldIndex {
+        private final int nodeId;
+        /** The peer's index. The duty cycle sets it, and the thread that writes the file reads it. */
+        private final AtomicLong heldIndex;
+
+        private long writtenIndex;
+        /** Whether this node has synced an index of this peer to its own disk since it started. */
+        private boolean isDurable;
+
+        private HeldIndex(final int nodeId, final long storedIndex) {
+            this.nodeId = nodeId;
+            heldIndex = new AtomicLong(storedIndex);
+            writtenIndex = storedIndex;
+        }
+
+        int nodeId() {
+            return nodeId;
+        }
+
+        long get() {
+            return heldIndex.getPlain();
+        }
+
+        /** Raises the index. The new value is written to the file later. */
+        void set(final long index) {
+            heldIndex.setRelease(index);
+        }
+    }
+
+    private final int nodeId;
+    private final ReplicaState state;
+    /** The nodes in the file, and those that were connected since the start. Adding a node replaces the array. */
+    private volatile HeldIndex[] known;
+
+    private boolean hasFailed;
+
+    public PeerIndexes(final int nodeId, final ReplicaState state) {
+        this.nodeId = nodeId;
+        this.state = state;
+        known = state.readPeers(damaged -> NodeEvents.memoryDamaged(nodeId, damaged)).entrySet().stream()
+                .map(peer -> new HeldIndex(peer.getKey(), peer.getValue()))
+                .toArray(HeldIndex[]::new);
+    }
+
+    /** Returns the indexes of all known nodes. The caller must not change the array. */
+    HeldIndex[] all() {
+        return known;
+    }
+
+    /** Adds a node that is not known yet. */
+    HeldIndex add(final int peerId) {
+        final HeldIndex added = new HeldIndex(peerId, 0);
+        final HeldIndex[] more = Arrays.copyOf(known, known.length + 1);
+        more[more.length - 1] = added;
+        known = more;
+        return added;
+    }
+
+    @Override
+    public String roleName() {
+        return "peer-indexes";
+    }
+
+    /** Writes new values to the file. Always returns 0 as the amount of work, so the thread may pause afterwards. */
+    @Override
+    public int doWork() {
+        for (final HeldIndex peer : known) {
+            final long index = peer.heldIndex.getAcquire();
+            if (index > peer.writtenIndex) {
+                peer.writtenIndex = index;
+                write(peer, index);
+            }
+        }
+        return 0;
+    }
+
+    /**
+     * Writes a peer's index. The write may fail, for example because of a full disk. The index then stays only in memory, and the write is
+     * tried again only when the peer reports a higher index.
+     */
+    private void write(final HeldIndex peer, final long index) {
+        try {
+            state.writePeer(peer.nodeId, index, !peer.isDurable);
+            peer.isDurable = true;
+            hasFailed = false;
+        } catch (final IOException e) {
+            if (!hasFailed) {
+                hasFailed = true;
+                NodeEvents.memoryNotWritten(nodeId, e);
+            }
+        }
+    }
+}

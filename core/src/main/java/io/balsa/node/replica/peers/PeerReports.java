@@ -1,0 +1,193 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.consensus.Origins;
+import io.balsa.consensus.Raft;
+import io.balsa.log.SyncPolicy;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the report with which each connection between two members begins. The report contains:
+ *
+ * <ul>
+ *   <li>the zone of the sender, see {@link Zones}
+ *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and votes for
+ *       no candidate whose log ends before that index: {@link Raft#onCommittedElsewhere}
+ *   <li>the highest index that the receiver has ever reported to the sender. If the receiver has lost entries, it then learns of the loss
+ *       before any node asks for its vote: {@link Raft#onRecalled}
+ *   <li>the newest command version that the sender can apply, see {@link io.balsa.node.replica.requests.CommandVersions}; a witness sends a special value instead
+ * </ul>
+ *
+ * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
+ * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class PeerReports implements IndexReportHandler {
+    /** Value of {@code toldIndex} while a connected peer has not been sent a report. */
+    private static final long UNTOLD = -1;
+    /** Command version of a connected peer that has not reported one yet. */
+    private static final int UNHEARD = -1;
+
+    /** The state of the reports on the current connection with one peer. */
+    private static final class Peer {
+        private final int nodeId;
+        private final PeerIndexes.HeldIndex held;
+        /** False for a peer that is only known from the file. */
+        private final boolean hasConnected;
+
+        private long heardIndex;
+        /** The origin of the peer's log when the peer reported {@code heardIndex}. An origin is a random number that identifies a log. */
+        private long heardOrigin;
+
+        private int commandVersion = UNHEARD;
+        private long toldIndex = UNTOLD;
+
+        Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
+            nodeId = held.nodeId();
+            this.held = held;
+            this.hasConnected = hasConnected;
+        }
+    }
+
+    private final int nodeId;
+    private final Raft raft;
+    private final Origins origins;
+    private final PeerIndexes indexes;
+    private final Zones zones;
+    private final int ownCommandVersion;
+    private final int ticksBetween;
+    /**
+     * Whether this node reports how much of the log it has. A node that does not wait for syncs may lose entries in a power cut, so it
+     * always reports 0.
+     */
+    private final boolean promises;
+
+    /** All peers of {@link PeerIndexes}, by id. */
+    private final Int2ObjectHashMap<Peer> byId = new Int2ObjectHashMap<>();
+
+    private @Nullable PeerPublisher peers;
+    private long ownIndex;
+    private long ticks;
+
+    /** @param commandVersion newest version that this node can apply */
+    public PeerReports(
+            final NodeConfig config,
+            final Raft raft,
+            final PeerIndexes indexes,
+            final Zones zones,
+            final int commandVersion) {
+        nodeId = config.nodeId();
+        this.raft = raft;
+        origins = raft.origins();
+        this.indexes = indexes;
+        this.zones = zones;
+        ownCommandVersion = commandVersion;
+        ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
+        promises = config.syncPolicy() != SyncPolicy.NEVER;
+        for (final PeerIndexes.HeldIndex held : indexes.all()) {
+            byId.put(held.nodeId(), new Peer(held, false));
+        }
+    }
+
+    /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
+    public void connect(final PeerPublisher newPeers) {
+        peers = newPeers;
+        newPeers.withholdPayloadsFrom(this::isWitness);
+    }
+
+    public void tick() {
+        ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
+        ticks++;
+        final boolean isDue = ticks % ticksBetween == 0;
+        for (final PeerIndexes.HeldIndex held : indexes.all()) {
+            final Peer peer = byId.get(held.nodeId());
+            if (peer == null || !peer.hasConnected) {
+                continue;
+            }
+            remember(peer);
+            if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
+                tell(peer);
+            } else if (isDue) {
+                // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows
+                // the zone.
+                tellZone(peer);
+            }
+        }
+    }
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        final Peer before = byId.get(peerId);
+        final Peer peer = new Peer(before == null ? indexes.add(peerId) : before.held, true);
+        byId.put(peerId, peer);
+        zones.set(peerId, 0);
+        tell(peer);
+    }
+
+    private void tell(final Peer peer) {
+        if (peers != null
+                && tellZone(peer)
+                && peers.sendIndexReport(peer.nodeId, ownIndex, peer.held.get(), ownCommandVersion)) {
+            peer.toldIndex = ownIndex;
+        }
+    }
+
+    private boolean tellZone(final Peer peer) {
+        return zones.own() == 0 || (peers != null && peers.sendZone(peer.nodeId, zones.own()));
+    }
+
+    /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
+    int commandVersionOf(final int peerId) {
+        final Peer peer = byId.get(peerId);
+        return peer == null ? UNHEARD : peer.commandVersion;
+    }
+
+    /** Returns whether a peer has reported its newest command version on the current connection. */
+    boolean hasHeardFrom(final int peerId) {
+        return commandVersionOf(peerId) != UNHEARD;
+    }
+
+    /** Returns whether a peer has reported on the current connection that it is a witness. */
+    boolean isWitness(final int peerId) {
+        return commandVersionOf(peerId) == WITNESS;
+    }
+
+    @Override
+    public void onZone(final int from, final int zone) {
+        zones.set(from, zone);
+    }
+
+    @Override
+    public void onIndexReport(
+            final int from, final long heldIndex, final long rememberedIndex, final int commandVersion) {
+        final Peer peer = byId.get(from);
+        if (peer != null) {
+            peer.commandVersion = commandVersion;
+            peer.heardIndex = heldIndex;
+            peer.heardOrigin = origins.of(origins.isSame(from) ? nodeId : from).number();
+            remember(peer);
+        }
+        // A node that does not wait for syncs ignores the peer's committed index. Such nodes are allowed to lose
+        // committed entries, and must still be able to elect a leader afterwards.
+        if (promises && origins.sharesCommittedOrigin(from)) {
+            raft.onCommittedElsewhere(heldIndex);
+        }
+        raft.onRecalled(rememberedIndex);
+    }
+
+    /**
+     * Stores the index that the peer has reported, but only if the peer has the same log as this node. Otherwise, the index belongs
+     * to another log. If the peer later restarted with an empty disk, this node would send that index back to it. The peer would then
+     * wait for entries that this log may never have.
+     */
+    private void remember(final Peer peer) {
+        // Compare with the origin at the time of the report. The origin of a disconnected peer is unknown, and an
+        // unknown origin would match every origin.
+        if (peer.heardOrigin == origins.of(nodeId).number() && peer.heardIndex > peer.held.get()) {
+            peer.held.set(peer.heardIndex);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.PartSettings;
+import org.agrona.collections.Int2IntHashMap;
+
+/**
+ * Passes the zones of the members to the core. A zone is a data centre or a rack, see {@link NodeSetting#ZONE}.
+ *
+ * <p>Each node reports its zone at the start of each connection. The other nodes do not store the zone on disk: a leader needs only the
+ * zones of the members that acknowledge its entries. The log contains no zones; it only says whether commits need two zones, see
+ * {@code ZoneRule}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class Zones {
+    private final Raft raft;
+    private final int ownZone;
+    private final Int2IntHashMap zoneById = new Int2IntHashMap(0);
+
+    public Zones(final NodeConfig config, final Raft raft) {
+        this.raft = raft;
+        ownZone = of(config);
+        set(config.nodeId(), ownZone);
+    }
+
+    /**
+     * Returns the zone of a node with these settings, 0 for none. Also returns 0 if the settings limit the node to a protocol version
+     * without zones.
+     */
+    private static int of(final NodeConfig config) {
+        return PartSettings.uses(config, Feature.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
+    }
+
+    public int own() {
+        return ownZone;
+    }
+
+    /** @param zone number of the zone, 0 for none */
+    void set(final int nodeId, final int zone) {
+        if (zone == 0) {
+            zoneById.remove(nodeId);
+        } else {
+            zoneById.put(nodeId, zone);
+        }
+        update();
+    }
+
+    /** Passes the known zones to the core. Called after each change of the membership, because the core accepts only the zones of members. */
+    public void update() {
+        final Membership membership = raft.membership();
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            final int zone = zoneById.get(membership.memberAt(slot));
+            if (zone != raft.status().zoneAt(slot)) {
+                raft.zone(membership.memberAt(slot), zone);
+            }
+        }
+    }
+}

@@ -1,0 +1,430 @@
+package io.balsa.node.replica.requests;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.WitnessMachine;
+import io.balsa.client.EgressRing;
+import io.balsa.client.IngressHandler;
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.CommandFrame;
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.SessionOpenPayload;
+import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.Refusal;
+import io.balsa.gateway.CommandOrder;
+import io.balsa.log.LogStore;
+import io.balsa.network.Feature;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.members.ChangeRequests;
+import io.balsa.node.replica.peers.Features;
+import io.balsa.node.snapshot.SnapshotRequests;
+import io.balsa.statemachine.StateGuard;
+import io.balsa.statemachine.StateGuard.Denial;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
+ *
+ * <p>A request that must wait stays in the ingress ring, together with all later requests. A request that this node cannot handle is
+ * rejected, and removed from the ring.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class ClientRequests implements IngressHandler {
+    private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
+    private static final byte[] NO_CREDENTIALS = {};
+    private static final UnsafeBuffer OLD_VERSION = new UnsafeBuffer(
+            ("this node and the leader use an old peer protocol without reads on followers; ask the leader,"
+                            + " or upgrade all nodes and remove the setting peer.version")
+                    .getBytes(StandardCharsets.UTF_8));
+
+    private static final UnsafeBuffer NO_STATE =
+            new UnsafeBuffer(WitnessMachine.NO_STATE.getBytes(StandardCharsets.UTF_8));
+    private static final UnsafeBuffer TOO_OLD = new UnsafeBuffer(ReadQueue.TOO_OLD.getBytes(StandardCharsets.UTF_8));
+
+    private static final int RESPONSE_LIMIT_OFFSET =
+            MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.maxResponseBytesEncodingOffset();
+
+    private static final int ACKED_SEQUENCE_OFFSET =
+            MessageHeaderDecoder.ENCODED_LENGTH + CommandEntryDecoder.ackedSequenceEncodingOffset();
+
+    private final Raft raft;
+    private final LogStore log;
+    private final Features features;
+    private final ReadQueue reads;
+    private final SnapshotRequests snapshots;
+    private final StateProof proof;
+    private final ChangeRequests changes;
+    private final EgressRing egress;
+    private final ApplyAgent apply;
+    private final LeaderClock clock;
+    private final CommandOrder order = new CommandOrder();
+    private final UnappliedBytes unapplied = new UnappliedBytes();
+    private final int nodeId;
+    private final UnsafeBuffer substitute =
+            new UnsafeBuffer(new byte[CommandFrame.ENTRY_HEAD_LENGTH + StateGuard.MAX_SUBSTITUTE_LENGTH]);
+    private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
+    /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
+    private @Nullable UnsafeBuffer whyNoReads;
+
+    private boolean closing;
+    private boolean diskFull;
+    /** Length of the longest entry that did not fit into the log since the disk became full. */
+    private int missedBytes;
+
+    private boolean othersFull;
+
+    public ClientRequests(
+            final NodeConfig config,
+            final Raft raft,
+            final LogStore log,
+            final Features features,
+            final WaitingReads reads,
+            final ChangeRequests changes,
+            final EgressRing egress,
+            final ApplyAgent apply,
+            final LeaderClock clock) {
+        nodeId = config.nodeId();
+        whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
+        this.raft = raft;
+        this.log = log;
+        this.features = features;
+        this.reads = reads.queries();
+        snapshots = reads.snapshots();
+        proof = reads.proof();
+        this.changes = changes;
+        this.egress = egress;
+        this.apply = apply;
+        this.clock = clock;
+    }
+
+    /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
+    public int startCycle() {
+        final int count = clock.startCycle();
+        if (clock.isBlocked()) {
+            // A timer is due, but the log has no room for its time entry. Mark the disk as full, as for a rejected
+            // write. This makes the leader hand over its leadership, even if no client writes.
+            hasRoom(clock.entryBytes());
+        }
+        return count;
+    }
+
+    /** Rejects all further requests, because the node will be closed. */
+    public void close() {
+        closing = true;
+        whyNoReads = EMPTY;
+    }
+
+    @Override
+    public boolean onCommand(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        // A new leader may not have applied the client's login yet.
+        final boolean isCurrent = raft.isLeader() && !apply.isAwaitingRestore() && apply.appliedTerm() == raft.term();
+        final Denial denial = isCurrent ? apply.rights().screen(sessionId, buffer, offset, length) : null;
+        return denial == null
+                ? take(connectionId, sessionId, sequence, buffer, offset, length)
+                : deny(connectionId, sessionId, sequence, buffer, offset, denial);
+    }
+
+    /**
+     * Refuses the command of an unknown client, and keeps it out of the log.
+     *
+     * <p>The client may have sent the command before, on another connection, while it still had the right. That copy may be applied, even
+     * by a newer leader. A refusal would then be wrong, and the client could repeat the command after a new login. So a short substitute
+     * goes through the log, where the session finds the copy. That is no longer needed once this leader has committed an entry that is
+     * newer than the connection.
+     */
+    private boolean deny(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final Denial denial) {
+        if (apply.appliedIndex() >= order.startIndex(connectionId, sessionId, raft.term(), log.lastIndex() + 1)
+                && apply.rights().isNew(sessionId, sequence)) {
+            final DirectBuffer response = denial.response();
+            if (!egress.offerCommandReply(
+                    sessionId, sequence, ResponseStatus.OK.code(), response, 0, response.capacity())) {
+                return false;
+            }
+            order.onRefused(connectionId, sessionId, sequence);
+            clock.onRefused();
+            return true;
+        }
+        final int length = denial.substitute().capacity();
+        substitute.putBytes(0, buffer, offset, CommandFrame.ENTRY_HEAD_LENGTH);
+        substitute.putBytes(CommandFrame.ENTRY_HEAD_LENGTH, denial.substitute(), 0, length);
+        return take(connectionId, sessionId, sequence, substitute, 0, CommandFrame.ENTRY_HEAD_LENGTH + length);
+    }
+
+    private boolean take(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
+        if (isRefused(length + clock.entryBytes())
+                || !apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()))) {
+            return refuseCommand(connectionId, sessionId, sequence, refusal());
+        }
+        final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
+            return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
+        }
+        if (!clock.beforeCommand() || !append(EntryType.COMMAND, buffer, offset, length)) {
+            return false;
+        }
+        order.onTaken(connectionId, sessionId, sequence);
+        unapplied.add(log.lastIndex(), length);
+        return true;
+    }
+
+    private boolean refuseCommand(
+            final long connectionId, final long sessionId, final long sequence, final ResponseStatus status) {
+        if (!egress.offerCommandRefusal(connectionId, sessionId, sequence, status.code())) {
+            return false;
+        }
+        order.onRefused(connectionId, sessionId, sequence);
+        clock.onRefused();
+        return true;
+    }
+
+    @Override
+    public boolean onSessionOpen(
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
+        if (isRefused(length + clock.entryBytes())) {
+            return refuse(connectionId, correlationId);
+        }
+        if (!clock.beforeCommand()) {
+            return false;
+        }
+        if (features.isAllowed(Feature.RESPONSE_LIMIT)) {
+            return append(EntryType.SESSION_OPEN, buffer, offset, length);
+        }
+        sessionOpen.putBytes(0, buffer, offset, length);
+        final int limit = sessionOpen.getInt(RESPONSE_LIMIT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        sessionOpen.putInt(RESPONSE_LIMIT_OFFSET, SessionOpenPayload.conditional(limit), ByteOrder.LITTLE_ENDIAN);
+        return append(EntryType.SESSION_OPEN, sessionOpen, 0, length);
+    }
+
+    @Override
+    public boolean onSessionClose(
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (mustWait(length)) {
+            return false;
+        }
+        if (isRefused(length + clock.entryBytes())) {
+            return refuse(connectionId, correlationId);
+        }
+        return clock.beforeCommand() && append(EntryType.SESSION_CLOSE, buffer, offset, length);
+    }
+
+    @Override
+    public boolean onQuery(
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (!canRead()) {
+            return refuseRead(connectionId, correlationId);
+        }
+        // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
+        // The unused id does no harm.
+        return reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
+    }
+
+    @Override
+    public boolean onRelaxedQuery(
+            final long connectionId,
+            final long correlationId,
+            final long maxAgeNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (whyNoReads != null) {
+            return refuseRead(connectionId, correlationId);
+        }
+        if (proof.covers(maxAgeNs)) {
+            return apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
+        }
+        if (maxAgeNs < 0) {
+            return onQuery(connectionId, correlationId, buffer, offset, length);
+        }
+        final boolean canBeProven = proof.canAsk() && !apply.isAwaitingRestore();
+        return canBeProven
+                ? reads.offerLocal(raft.requestRead(), connectionId, correlationId, buffer, offset, length)
+                : egress.offerReply(
+                        connectionId, correlationId, ResponseStatus.TOO_OLD.code(), TOO_OLD, 0, TOO_OLD.capacity());
+    }
+
+    @Override
+    public boolean onReceiveEvents(
+            final long connectionId, final long correlationId, final DirectBuffer buffer, final int offset) {
+        return canRead()
+                ? reads.offerEventRequest(raft.requestRead(), connectionId, correlationId, buffer, offset)
+                : refuseRead(connectionId, correlationId);
+    }
+
+    @Override
+    public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+        return onTakeSnapshot(connectionId, correlationId, NO_CREDENTIALS);
+    }
+
+    /** Followers accept this request, too, so an operator can make a backup of any node except a witness. */
+    @Override
+    public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
+        return canRead()
+                ? snapshots.offer(raft.requestRead(), connectionId, correlationId, credentials)
+                : refuseRead(connectionId, correlationId);
+    }
+
+    @Override
+    public boolean onReadSnapshot(
+            final long connectionId,
+            final long correlationId,
+            final long index,
+            final long offset,
+            final byte[] credentials) {
+        return snapshots.read(connectionId, correlationId, index, offset, credentials);
+    }
+
+    @Override
+    public boolean onChangeCluster(
+            final long connectionId, final long correlationId, final int operation, final int targetId) {
+        return onChangeCluster(connectionId, correlationId, operation, targetId, NO_CREDENTIALS);
+    }
+
+    @Override
+    public boolean onChangeCluster(
+            final long connectionId,
+            final long correlationId,
+            final int operation,
+            final int targetId,
+            final byte[] credentials) {
+        if (closing) {
+            return refuse(connectionId, correlationId);
+        }
+        changes.add(connectionId, correlationId, operation, targetId, credentials);
+        return true;
+    }
+
+    /** Returns whether this node can serve reads. A follower asks its leader to confirm reads (dissertation, 6.4). */
+    private boolean canRead() {
+        return whyNoReads == null && proof.canAsk();
+    }
+
+    private boolean refuseRead(final long connectionId, final long correlationId) {
+        final UnsafeBuffer reason = whyNoReads != null ? whyNoReads : isLeaderTooOld() ? OLD_VERSION : EMPTY;
+        // A leader that cannot confirm reads also answers NOT_LEADER. The client then tries another node.
+        final ResponseStatus status = closing ? refusal() : ResponseStatus.NOT_LEADER;
+        return egress.offerReply(connectionId, correlationId, status.code(), reason, 0, reason.capacity());
+    }
+
+    private boolean isLeaderTooOld() {
+        return features.isBlockedBy(raft.leaderId(), Feature.FOLLOWER_READS);
+    }
+
+    /**
+     * Appends an entry.
+     *
+     * @return false if the request must wait. That happens if too many entries are uncommitted, or if leadership is changing. It also
+     *     happens while a snapshot is being loaded, because the state machine then cannot check commands
+     */
+    private boolean append(final int type, final DirectBuffer buffer, final int offset, final int length) {
+        final long index = apply.isAwaitingRestore() ? Refusal.BACK_PRESSURED : raft.propose(1);
+        if (index < 0) {
+            return false;
+        }
+        log.append(index, raft.term(), type, buffer, offset, length);
+        return true;
+    }
+
+    /**
+     * Sets whether writes are rejected because the other members do not store this leader's entries. Clients get the same status as for a
+     * full disk.
+     */
+    public void refuseWrites(final boolean isRefusing) {
+        othersFull = isRefusing;
+    }
+
+    /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */
+    public boolean isDiskFull() {
+        return diskFull && !log.canTake(missedBytes);
+    }
+
+    /** Returns whether a request stays in the ring, because the log knows only after a sync whether it has room. */
+    private boolean mustWait(final int payloadLength) {
+        return !closing && raft.isLeader() && log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes()));
+    }
+
+    private boolean isRefused(final int payloadLength) {
+        if (closing || !raft.isLeader() || othersFull) {
+            return true;
+        }
+        return !hasRoom(EntryFrame.alignedLength(payloadLength));
+    }
+
+    /** Returns whether the log has room for an entry. If not, the disk counts as full until there is room. */
+    private boolean hasRoom(final int frameBytes) {
+        final boolean isRefused = !log.canTake(frameBytes);
+        if (isRefused) {
+            missedBytes = Math.max(missedBytes, frameBytes);
+        }
+        // The disk counts as full until the longest rejected entry fits, even if the current entry fits.
+        final boolean full = isRefused || (diskFull && !log.canTake(missedBytes));
+        if (full != diskFull) {
+            diskFull = full;
+            if (full) {
+                NodeEvents.diskFull(nodeId, log.whyNoRoom());
+            } else {
+                missedBytes = 0;
+                NodeEvents.roomAgain(nodeId);
+            }
+        }
+        return !isRefused;
+    }
+
+    private boolean refuse(final long connectionId, final long correlationId) {
+        clock.onRefused();
+        return egress.offerReply(connectionId, correlationId, refusal().code(), EMPTY, 0, 0);
+    }
+
+    private ResponseStatus refusal() {
+        if (closing) {
+            return ResponseStatus.SHUTTING_DOWN;
+        }
+        return raft.isLeader() ? ResponseStatus.DISK_FULL : ResponseStatus.NOT_LEADER;
+    }
+}

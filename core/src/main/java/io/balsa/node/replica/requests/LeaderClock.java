@@ -1,0 +1,183 @@
+package io.balsa.node.replica.requests;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
+import io.balsa.codec.sbe.entry.TimeEntryEncoder;
+import io.balsa.consensus.Raft;
+import io.balsa.log.LogStore;
+import io.balsa.network.Feature;
+import io.balsa.node.replica.peers.Features;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.statemachine.Timers;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sets the clock of the cluster while this node is the leader. The leader sets the clock by appending a <em>time entry</em> to the log. It
+ * appends one when a timer expires, and before it appends commands. It appends at most one per duty cycle. See {@link Timers}.
+ *
+ * <p>Does nothing if the state machine is not a {@link TimedStateMachine}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class LeaderClock {
+    private static final int PAYLOAD_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TimeEntryEncoder.BLOCK_LENGTH;
+    private static final int FRAME_BYTES = EntryFrame.alignedLength(PAYLOAD_LENGTH);
+
+    private final LongSupplier machineTimeMs;
+    private final Raft raft;
+    private final LogStore log;
+    private final Features features;
+    private final ApplyAgent apply;
+    private final CommandVersions versions;
+    private final boolean isUsed;
+    private final int timedSince;
+    private final int stepMs;
+    private final boolean isSteady;
+    private final SlewedClock clock = new SlewedClock();
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
+    private final TimeEntryEncoder entry =
+            new TimeEntryEncoder().wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder());
+
+    /** Whether the clock was set for the commands of this duty cycle. */
+    private boolean isSet;
+    /** Whether this duty cycle reuses the last time entry. That entry was written for a command that is still waiting for log space. */
+    private boolean isKept;
+    /** Whether a timer has expired, but the log has no room for the time entry. */
+    private boolean isBlocked;
+    /** Whether a command has arrived in this duty cycle after the clock was set. */
+    private boolean isFollowed;
+    /**
+     * Timestamp of the last time entry that this node has appended as leader. The next two fields hold its index and term.
+     */
+    private long writtenMs;
+
+    private long writtenIndex;
+    private long writtenTerm;
+
+    /** @param machineTimeMs clock of this machine, in milliseconds since 1970 */
+    public LeaderClock(
+            final LongSupplier machineTimeMs,
+            final Raft raft,
+            final LogStore log,
+            final Features features,
+            final ApplyAgent apply,
+            final CommandVersions versions,
+            final StateMachine stateMachine) {
+        this.machineTimeMs = machineTimeMs;
+        this.raft = raft;
+        this.log = log;
+        this.features = features;
+        this.apply = apply;
+        this.versions = versions;
+        isUsed = stateMachine instanceof TimedStateMachine;
+        timedSince = stateMachine instanceof TimedStateMachine timed ? timed.timedSince() : 0;
+        stepMs = stateMachine instanceof TimedStateMachine timed ? timed.timeStepMs() : 1;
+        isSteady = stateMachine instanceof TimedStateMachine timed && timed.needsSteadyClock();
+    }
+
+    /** Returns the length of a time entry in the log, or 0 if the clock is not used. */
+    int entryBytes() {
+        return isUsed ? FRAME_BYTES : 0;
+    }
+
+    /** Called at the start of a duty cycle. Appends a time entry if a timer has expired. Returns the number of appended entries. */
+    int startCycle() {
+        // If the log still ends with a time entry that was written for a command, that command is waiting for log
+        // space. Reuse this time entry: a new one at each attempt could take the space that the command needs.
+        isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
+        isSet = false;
+        isFollowed = false;
+        isBlocked = false;
+        if (!isUsed || isKept || !raft.isLeader() || apply.isAwaitingRestore()) {
+            return 0;
+        }
+        final long expiryMs = apply.nextTimerMs();
+        // The log may already have a time entry at or after the timer's expiry time. The timer then expires when that
+        // entry is applied.
+        final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
+        if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
+            final long nowMs = nowMs();
+            isSet = nowMs >= expiryMs && write(nowMs);
+            isBlocked = nowMs >= expiryMs && !isSet && !log.canTake(FRAME_BYTES);
+        } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
+            // The cluster works, but this node is still busy with timers. Without further time entries, the state
+            // machine would take this period for an outage.
+            final long nowMs = nowMs();
+            isSet = nowMs >= writtenMs + stepMs && write(nowMs);
+        }
+        return isSet ? 1 : 0;
+    }
+
+    /** Returns whether a timer has expired, but the log has no room for the time entry. */
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /**
+     * Sets the clock for a command, unless it was already set in this duty cycle. The log must have room for the command plus
+     * {@link #entryBytes}.
+     *
+     * @return false if the command must wait, because this node does not know yet whether the clock is used. Either the node is loading a
+     *     snapshot, or an unapplied entry may activate the command version that starts the clock
+     */
+    boolean beforeCommand() {
+        if (!isUsed) {
+            return true;
+        }
+        if (apply.isAwaitingRestore()) {
+            return false;
+        }
+        if (apply.commandVersion() < timedSince) {
+            return versions.isInForceKnown();
+        }
+        // Only the command that has waited for space uses the time entry of an earlier cycle. The commands after it may
+        // have arrived much later, so they get a new time entry.
+        if (isKept && writtenIndex == raft.lastIndex()) {
+            isFollowed = true;
+            return true;
+        }
+        if (!isSet) {
+            final long nowMs = nowMs();
+            isSet = (writtenTerm == raft.term() && nowMs < writtenMs + stepMs) || write(nowMs);
+        }
+        isFollowed = isSet;
+        return true;
+    }
+
+    /**
+     * Handles the rejection of a request. A rejected command that was waiting for log space already has a time entry. The next command must
+     * not reuse that entry.
+     */
+    void onRefused() {
+        isKept = false;
+    }
+
+    private long nowMs() {
+        return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, apply.timeMs()));
+    }
+
+    private boolean write(final long timeMs) {
+        if (apply.commandVersion() < timedSince || !isEntryKnownToMembers() || !log.canTake(FRAME_BYTES)) {
+            return false;
+        }
+        final long index = raft.propose(1);
+        if (index < 0) {
+            return false;
+        }
+        writtenMs = timeMs;
+        writtenIndex = index;
+        writtenTerm = raft.term();
+        entry.timeMs(timeMs);
+        log.append(index, writtenTerm, EntryType.TIME, payload, 0, PAYLOAD_LENGTH);
+        return true;
+    }
+
+    /** After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}. */
+    private boolean isEntryKnownToMembers() {
+        return apply.timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
+    }
+}

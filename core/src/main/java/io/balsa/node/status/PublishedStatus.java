@@ -1,0 +1,150 @@
+package io.balsa.node.status;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.Role;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.LogUsage;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.PartSettings;
+import io.balsa.node.snapshot.SnapshotWork;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that the duty cycle publishes for other threads. {@code NodeStatus} shows them to applications, and describes each one.
+ *
+ * <p>Threading: the consensus duty cycle writes, and any thread may read.
+ */
+public final class PublishedStatus {
+    /** The values that are numbers. */
+    public enum Figure {
+        ROLE,
+        LEADER_ID,
+        TERM,
+        FIRST_INDEX,
+        LAST_INDEX,
+        COMMIT_INDEX,
+        APPLIED_INDEX,
+        SNAPSHOT_INDEX,
+        FAILED_SNAPSHOT_INDEX,
+        SYNCS,
+        SLOW_SYNCS,
+        SLOW_SYNC_NS,
+        LOG_ORIGIN,
+        COMMAND_VERSION
+    }
+
+    private final AtomicLongArray figures = new AtomicLongArray(Figure.values().length);
+    private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
+    private final AtomicReference<List<Member>> members = new AtomicReference<>(List.of());
+    private final NanoClock clock;
+    private final StateAge stateAge;
+    private volatile boolean rejectsWrites;
+    private volatile @Nullable SegmentedLog log;
+
+    /** @param clock clock of the duty cycle */
+    public PublishedStatus(final NodeConfig config, final NanoClock clock) {
+        this.clock = clock;
+        final int electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        stateAge = new StateAge(clock.nanoTime(), PartSettings.electionTimeoutNs(config), 2 * electionTicks + 1);
+    }
+
+    public long get(final Figure figure) {
+        return figures.getAcquire(figure.ordinal());
+    }
+
+    private void set(final Figure figure, final long value) {
+        figures.setRelease(figure.ordinal(), value);
+    }
+
+    public long stateAgeNs() {
+        return stateAge.ns(clock.nanoTime());
+    }
+
+    public boolean rejectsWrites() {
+        return rejectsWrites;
+    }
+
+    public Membership membership() {
+        return membership.getAcquire();
+    }
+
+    public List<Member> members() {
+        return members.getAcquire();
+    }
+
+    public LogUsage logUsage() {
+        return Objects.requireNonNull(log, "the node has no log, because it was not launched")
+                .usage();
+    }
+
+    /** See {@link StateAge#provenNs}. */
+    public long provenStateAgeNs() {
+        return stateAge.provenNs(clock.nanoTime());
+    }
+
+    /** Returns true if the node has caught up at least once since its start, and if {@link #stateAgeNs} is within the given limit. */
+    public boolean isUpToDate(final long limitNs) {
+        return stateAge.isWithin(limitNs, clock.nanoTime());
+    }
+
+    public void onMembers(final List<Member> addresses) {
+        members.setRelease(addresses);
+    }
+
+    public void onLogOpened(final SegmentedLog opened) {
+        log = opened;
+    }
+
+    /** Records that the node has stopped. It is not the leader any more, and does not learn who the next leader is. */
+    public void onStopped() {
+        set(Figure.ROLE, Role.FOLLOWER.ordinal());
+        set(Figure.LEADER_ID, 0);
+    }
+
+    public void tick(
+            final long nowNs,
+            final long leaderCommitIndex,
+            final long newestAppliedIndex,
+            final boolean isRejectingWrites) {
+        stateAge.tick(nowNs, leaderCommitIndex, newestAppliedIndex);
+        rejectsWrites = isRejectingWrites;
+    }
+
+    public void update(final LogOrigin origin) {
+        set(Figure.LOG_ORIGIN, origin.get().number());
+    }
+
+    public void update(final Raft raft) {
+        set(Figure.ROLE, raft.role().ordinal());
+        set(Figure.LEADER_ID, raft.leaderId());
+        set(Figure.TERM, raft.term());
+        set(Figure.FIRST_INDEX, raft.status().baseIndex() + 1);
+        set(Figure.LAST_INDEX, raft.lastIndex());
+        set(Figure.COMMIT_INDEX, raft.commitIndex());
+        membership.setRelease(raft.membership());
+    }
+
+    public void update(final ApplyAgent apply, final SnapshotWork snapshots) {
+        set(Figure.APPLIED_INDEX, apply.appliedIndex());
+        set(Figure.COMMAND_VERSION, apply.commandVersion());
+        set(Figure.SNAPSHOT_INDEX, snapshots.newestIndex());
+        set(Figure.FAILED_SNAPSHOT_INDEX, snapshots.failedIndex());
+    }
+
+    public void update(final LogSyncAgent sync) {
+        set(Figure.SYNCS, sync.syncCount());
+        set(Figure.SLOW_SYNCS, sync.slowSyncCount());
+        set(Figure.SLOW_SYNC_NS, sync.slowSyncNs());
+    }
+}

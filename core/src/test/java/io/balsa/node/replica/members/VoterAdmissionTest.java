@@ -1,0 +1,118 @@
+package io.balsa.node.replica.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RaftOutput;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.Refusal;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.consensus.membership.MembershipChanger;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how long a leader waits for a new voter that first needs a snapshot. Node 1 is the only voter, and node 2 is a learner. */
+class VoterAdmissionTest {
+    private static final int NEW_ID = 2;
+    private static final int TIMES = 100;
+
+    private final Raft raft = new Raft(
+            RaftConfig.builder(1).preVote(false).build(),
+            RecoveredState.empty(MembershipChanger.apply(
+                    Membership.ofVoters(1), MembershipChange.of(Operation.ADD_LEARNER, NEW_ID))));
+    private VoterAdmission admission;
+    private long sequence;
+
+    private final RaftOutput output = (RaftOutput) Proxy.newProxyInstance(
+            RaftOutput.class.getClassLoader(), new Class<?>[] {RaftOutput.class}, (proxy, method, values) -> {
+                if (method.getName().equals("onHardState") || method.getName().equals("onAppend")) {
+                    sequence = (long) values[0];
+                }
+                final Class<?> type = method.getReturnType();
+                return switch (method.getName()) {
+                    case "onCommit" -> values[0];
+                    case "sendSnapshotOffer" -> raftBase();
+                    default -> type == boolean.class ? Boolean.TRUE : type == long.class ? 0L : null;
+                };
+            });
+
+    private long raftBase() {
+        return raft.status().baseIndex();
+    }
+
+    @BeforeEach
+    void offerASnapshot() {
+        raft.campaign();
+        persist();
+        raft.propose(3);
+        persist();
+        raft.onCompacted(raft.commitIndex());
+        admission = new VoterAdmission(
+                MembershipChange.of(Operation.ADD_VOTER, NEW_ID),
+                new CompletableFuture<>(),
+                new int[] {NEW_ID},
+                raft,
+                nodeId -> true);
+        answer();
+    }
+
+    private void persist() {
+        raft.drain(output);
+        raft.onPersisted(sequence);
+        raft.drain(output);
+    }
+
+    private void answer() {
+        raft.onHeartbeatReply(NEW_ID, raft.term(), 0);
+        raft.drain(output);
+        assertThat(raft.status().progressAt(raft.membership().slotOf(NEW_ID)).isPaused())
+                .isTrue();
+    }
+
+    private void tick() {
+        admission.proceed(change -> raft.lastIndex() + 1);
+        admission.tick();
+    }
+
+    /** Otherwise the node would stay a learner, although the operator gets a rejection. */
+    @Test
+    void shouldTryAgainWhenTheLeaderIsBusyDuringTheChange() {
+        assertThat(admission.proceed(change -> Refusal.BACK_PRESSURED))
+                .as("nothing has changed yet")
+                .isEqualTo(Refusal.BACK_PRESSURED);
+
+        assertThat(admission.proceed(change -> 1)).isZero();
+        raft.onAppendReply(NEW_ID, raft.term(), false, 1, 0, 0, 0);
+
+        assertThat(admission.proceed(change -> Refusal.BACK_PRESSURED)).isZero();
+        assertThat(admission.proceed(change -> Refusal.TRANSFERRING)).isZero();
+        assertThat(admission.proceed(change -> Refusal.NOT_A_MEMBER)).isEqualTo(Refusal.NOT_A_MEMBER);
+    }
+
+    @Test
+    void shouldWaitForASlowSnapshot() {
+        for (int i = 0; i < TIMES; i++) {
+            tick();
+        }
+
+        assertThat(admission.idleTicks()).isZero();
+    }
+
+    /** The disk of the node may be full. */
+    @Test
+    void shouldNotWaitForeverWhenTheNodeCannotStoreSnapshots() {
+        for (int i = 0; i < TIMES; i++) {
+            tick();
+            raft.onSnapshotReport(NEW_ID, false);
+            tick();
+            answer();
+        }
+
+        assertThat(admission.idleTicks()).as("all but the first").isEqualTo(2 * TIMES - 1);
+    }
+}
