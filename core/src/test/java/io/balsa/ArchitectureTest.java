@@ -190,15 +190,38 @@ class ArchitectureTest {
         check(slices().matching("io.balsa.consensus.(*)..").should().beFreeOfCycles());
     }
 
-    /** {@code node} builds its subpackages, and gives them all that they need. */
+    /** The subpackages may use the settings and values of {@code node}, but not the front that builds them. */
     @Test
     void shouldNotUseTheNodeInItsSubpackages() {
         check(noClasses()
                 .that()
-                .resideInAPackage("io.balsa.node.*")
+                .resideInAPackage("io.balsa.node.*..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io.balsa.node.(RaftNode|MachineEnvironment|OwnClient)"));
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.balsa.node.snapshot")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.balsa.node"));
+    }
+
+    @Test
+    void shouldLeaveThreadsPortsAndRingsToTheHost() {
+        check(noClasses()
+                .that()
+                .resideInAPackage(tree("node.replica"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(tree("node.host"), tree("network.tcp"))
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*[.](Thread|AgentRunner|Selector|ClientPort|IngressRing)")
+                .orShould()
+                .callConstructorWhere(describe(
+                        "creates a ring",
+                        call -> call.getTargetOwner().getName().endsWith("Ring"))));
     }
 
     /** In {@code client} and {@code kv}, the top package has both the API's entry points and its values, so it is left out. */

@@ -17,7 +17,11 @@ public final class ChangeException extends RuntimeException {
         this.refusal = refusal;
     }
 
-    /** The change was rejected. */
+    /**
+     * The change was rejected.
+     *
+     * @hidden for the node
+     */
     public static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
         return new ChangeException(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
     }
@@ -38,13 +42,21 @@ public final class ChangeException extends RuntimeException {
         };
     }
 
-    /** The change was rejected. The text in {@code details} ends with advice for the operator. */
+    /**
+     * The change was rejected. The text in {@code details} ends with advice for the operator.
+     *
+     * @hidden for the node
+     */
     public static ChangeException explained(
             final String what, final int nodeId, final int refusal, final String details) {
         return new ChangeException(head(what, nodeId, refusal) + ", " + details, refusal);
     }
 
-    /** The change was rejected because a new voter is not connected. */
+    /**
+     * The change was rejected because a new voter is not connected.
+     *
+     * @hidden for the node
+     */
     public static ChangeException absent(final String what, final int nodeId, final int absentId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.NOT_CONNECTED) + ", absentId=" + absentId
@@ -56,6 +68,7 @@ public final class ChangeException extends RuntimeException {
      * The change was rejected because a node is unavailable. After the change, the voters would have no majority without that node.
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
+     * @hidden for the node
      */
     public static ChangeException needed(final String what, final int nodeId, final int refusal, final int neededId) {
         return new ChangeException(
@@ -66,7 +79,11 @@ public final class ChangeException extends RuntimeException {
                 refusal);
     }
 
-    /** The change was rejected because a new node cannot apply the active command version. */
+    /**
+     * The change was rejected because a new node cannot apply the active command version.
+     *
+     * @hidden for the node
+     */
     public static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.TOO_OLD) + ", tooOldId="
@@ -79,6 +96,7 @@ public final class ChangeException extends RuntimeException {
      * The change was rejected because of the zones of the members.
      *
      * @param isNeeded whether the cluster already requires two zones for each commit
+     * @hidden for the node
      */
     public static ChangeException zones(
             final String what, final int nodeId, final boolean isNeeded, final String zones) {
@@ -93,7 +111,11 @@ public final class ChangeException extends RuntimeException {
                 Refusal.ZONES);
     }
 
-    /** The change has failed because another change has removed the new voter. */
+    /**
+     * The change has failed because another change has removed the new voter.
+     *
+     * @hidden for the node
+     */
     public static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(
                 what + " refused by node " + nodeId
@@ -102,14 +124,22 @@ public final class ChangeException extends RuntimeException {
                 Refusal.NOT_CAUGHT_UP);
     }
 
-    /** The request was rejected because the node has stopped. */
+    /**
+     * The request was rejected because the node has stopped.
+     *
+     * @hidden for the node
+     */
     public static ChangeException stopped(final int nodeId) {
         return new ChangeException(
                 "request refused by node " + nodeId + ": reason=the node has stopped; ask the current leader",
                 Refusal.NOT_LEADER);
     }
 
-    /** The outcome is unknown: the change is in the log, but a later leader may still remove it. */
+    /**
+     * The outcome is unknown: the change is in the log, but a later leader may still remove it.
+     *
+     * @hidden for the node
+     */
     public static ChangeException unknown(final String what, final int nodeId, final String why) {
         return new ChangeException(
                 what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why

@@ -29,7 +29,11 @@ public enum CommandStage {
         this.offset = offset;
     }
 
-    /** Returns the offset of this stage's timestamp within a recorded sample, in bytes. */
+    /**
+     * Returns the offset of this stage's timestamp within a recorded sample, in bytes.
+     *
+     * @hidden for the node
+     */
     public int offset() {
         return offset;
     }

@@ -106,12 +106,14 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         return host + ":" + peerPort + ":" + clientPort;
     }
 
+    /** @hidden for the node */
     public PeerAddress peerAddress() {
         return new PeerAddress(nodeId, host, peerPort);
     }
 
     /**
      * Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to such an address.
+     * @hidden for the node
      */
     public boolean isWildcard() {
         return WILDCARD.matcher(host).matches();

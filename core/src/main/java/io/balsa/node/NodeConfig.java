@@ -155,7 +155,11 @@ public final class NodeConfig {
         return Objects.requireNonNull(member(nodeId), "the settings were checked");
     }
 
-    /** Returns the entry of a node in {@link #members}, or null. */
+    /**
+     * Returns the entry of a node in {@link #members}, or null.
+     *
+     * @hidden for the node
+     */
     public @Nullable Member member(final int memberId) {
         return find(members, memberId);
     }
@@ -167,7 +171,11 @@ public final class NodeConfig {
                 .orElse(null);
     }
 
-    /** Returns whether this node announces its address to the other members. */
+    /**
+     * Returns whether this node announces its address to the other members.
+     *
+     * @hidden for the node
+     */
     public boolean isAdvertised() {
         return isAdvertised;
     }

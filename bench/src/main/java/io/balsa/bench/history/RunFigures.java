@@ -48,7 +48,8 @@ public final class RunFigures {
             all.addLimit();
         }
         if (run.loads().stream().map(LoadRecord::numbers).allMatch(load -> load == null || Remarks.isQuiet(load))) {
-            Optional.ofNullable(run.cluster().warmup()).map(WarmupRecord::fullSpeedSeconds)
+            Optional.ofNullable(run.cluster().warmup())
+                    .map(WarmupRecord::fullSpeedSeconds)
                     .ifPresent(seconds -> all.addSingle("warmup.full-speed", "s", seconds));
         }
         for (final LoadRecord load : run.loads()) {

@@ -28,6 +28,7 @@ import io.balsa.bench.tune.TuningRecord;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.Figure;
 import io.balsa.compare.history.HistoryRecord;
@@ -89,6 +90,7 @@ class SchemaDocumentTest {
             Map.entry(Margin.class, "margins"),
             Map.entry(AllocationChange.class, "allocations"),
             Map.entry(ForkRecord.class, "forks.ndjson"),
+            Map.entry(ForkDetails.class, "fork details"),
             Map.entry(ForkRecord.Iteration.class, "iterations"),
             Map.entry(TuningRecord.class, "tuning.json"),
             Map.entry(TuningRecord.Load.class, "tuning load"),

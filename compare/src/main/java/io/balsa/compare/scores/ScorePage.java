@@ -150,15 +150,16 @@ public final class ScorePage {
                         .size()))
                 .getKey();
         final Score first = rows.get(0).first();
-final boolean isOneMethod = rows.stream().map(row -> row.key().benchmark()).distinct().count() == 1;
+        final boolean isOneMethod =
+                rows.stream().map(row -> row.key().benchmark()).distinct().count() == 1;
         for (final ScoreRow row : rows) {
             final Map<String, String> others = new TreeMap<>(row.key().parameters());
             final String x = String.valueOf(others.remove(axis));
-final String fixed = others.isEmpty() ? "" : others.toString();
-        final Plot plot = new Plot(
-                "parameter",
-                owner(row) + (isOneMethod ? "" : fixed) + " " + first.run().mode() + " by " + axis + ", " + first.unit()
-                        + (first.isTime() ? "; less" : "; more") + " is better");
+            final String fixed = others.isEmpty() ? "" : others.toString();
+            final Plot plot = new Plot(
+                    "parameter",
+                    owner(row) + (isOneMethod ? "" : fixed) + " " + first.run().mode() + " by " + axis + ", "
+                            + first.unit() + (first.isTime() ? "; less" : "; more") + " is better");
             final String line = row.key().benchmark().replaceFirst(".*\\.", "")
                     + (isOneMethod ? fixed : "")
                     + (row.key().repeat() > 1 ? " #" + row.key().repeat() : "");

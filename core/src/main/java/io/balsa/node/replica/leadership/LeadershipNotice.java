@@ -8,7 +8,6 @@ import io.balsa.network.Feature;
 import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.RaftNode;
 import io.balsa.node.replica.peers.Features;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -28,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
 public final class LeadershipNotice {
-    private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("io.balsa.node.RaftNode");
     /** Ticks by which a lease must outlast the heartbeat interval, because ticks and heartbeats may be late. */
     private static final int SPARE_TICKS = 2;
 
