@@ -242,7 +242,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private record Held(Call call, boolean isQuery, DirectBuffer bytes) {}
 
     /** A session, and its unanswered operations by the sequence numbers of their requests. */
-    private final class Client implements ReplyHandler {
+    private static final class Client implements ReplyHandler {
         private final PipelinedClient session;
         private final Call[] commands;
         private final Call[] queries;

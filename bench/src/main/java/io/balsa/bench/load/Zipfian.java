@@ -15,7 +15,7 @@ final class Zipfian {
     /** Returns a rank below {@code count}, given a uniform number from 0 to 1. */
     static long rank(final long count, final double uniform) {
         // The sum of all weights, by the Euler-Maclaurin formula. So the count may change from draw to draw.
-        final double sum = ZETA + Math.pow(count, -SKEW) * (count / (1 - SKEW) + 0.5 - SKEW / 12 / count);
+        final double sum = ZETA + Math.pow((double) count, -SKEW) * (count / (1 - SKEW) + 0.5 - SKEW / 12 / count);
         if (uniform * sum < FIRST_TWO || count <= 2) {
             return uniform * sum < 1 ? 0 : Math.min(1, count - 1);
         }

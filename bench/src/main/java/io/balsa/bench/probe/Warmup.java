@@ -65,7 +65,7 @@ public final class Warmup {
 
     /** Returns an estimate of the duration, for progress reports. */
     public double plannedSeconds() {
-        return Math.min(mostSlices, (leastSlices + mostSlices) / 2.0) * sliceSeconds;
+        return Math.min((double) mostSlices, (leastSlices + mostSlices) / 2.0) * sliceSeconds;
     }
 
     /** Records the rate of a slice, and what the processes have used in total at its end. */
