@@ -699,7 +699,7 @@
         <module>peers</module>
       </modules>
     </profile>
-    <!-- What Maven Central requires of the libraries. docs/versions.md shows the commands. -->
+    <!-- What Maven Central requires of the libraries. docs/internals/releasing.md shows the commands. -->
     <profile>
       <id>release</id>
       <build>

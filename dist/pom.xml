@@ -46,6 +46,37 @@
 
   <build>
     <plugins>
+      <!-- The package has no source code and no results. In its pages, links to such files become plain paths. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>pages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/pages"/>
+                <copy todir="${project.build.directory}/pages">
+                  <fileset dir="${project.basedir}/.." includes="README.md,docs/**"/>
+                </copy>
+                <replaceregexp match="\[([^\[\]]+)\]\((?!https?:|docs/)([^)#]+)[^)]*\)" replace="\1 (`\2` in the source)" flags="g" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}/pages" includes="README.md"/>
+                </replaceregexp>
+                <replaceregexp match="\[([^\[\]]+)\]\(\.\./(?!README)([^)#]+)[^)]*\)" replace="\1 (`\2` in the source)" flags="g" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}/pages" includes="docs/*.md"/>
+                </replaceregexp>
+                <replaceregexp match="\[([^\[\]]+)\]\(\.\./\.\./(?!README)([^)#]+)[^)]*\)" replace="\1 (`\2` in the source)" flags="g" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}/pages" includes="docs/*/*.md"/>
+                </replaceregexp>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>

@@ -1,5 +1,5 @@
 # Builds a release from a tag such as v1.2.3. Nothing becomes public by itself: the libraries wait in the Central Portal, and the package in a
-# draft release. docs/versions.md lists the steps and the secrets.
+# draft release. docs/internals/releasing.md lists the steps and the secrets.
 name: release
 
 on:

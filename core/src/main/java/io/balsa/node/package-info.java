@@ -84,8 +84,8 @@
  *
  * <p>A node may lose entries that it had acknowledged: its log was repaired, or its disk was emptied or restored from an old copy. The
  * core then restricts the node until it has caught up. For example, the node does not vote. {@code LostEntries} in
- * {@code io.balsa.consensus} contains the rules, and {@code docs/guarantees.md} lists the losses that are not noticed. The node has these
- * tasks:
+ * {@code io.balsa.consensus} contains the rules, and {@code docs/internals/lost-entries.md} lists the losses that are
+ * not noticed. The node has these tasks:
  *
  * <ul>
  *   <li>{@code NodeRecovery} records the loss in the data directory, so that the restriction survives a restart. A repair of the log writes

@@ -35,7 +35,7 @@ class ReadmeTest {
 
     @Test
     void shouldContainTheFilesOfTheLedgerInTheGuide() throws IOException {
-        final String guide = Files.readString(ROOT.resolve("docs/first-service.md"));
+        final String guide = Files.readString(ROOT.resolve("docs/start/first-service.md"));
 
         for (final String file : List.of(
                 "ledger.args",
@@ -66,7 +66,7 @@ class ReadmeTest {
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
                             Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")),
                             docs.filter(page -> page.toString().endsWith(".md")))

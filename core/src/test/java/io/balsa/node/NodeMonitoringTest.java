@@ -146,9 +146,9 @@ class NodeMonitoringTest {
                 "dist/src/monitoring/alerts.yml",
                 "dist/src/monitoring/alerts-test.yml",
                 "dist/src/monitoring/dashboard.json",
-                "docs/backups.md",
-                "docs/failures.md",
-                "docs/monitoring.md"
+                "docs/operate/backups.md",
+                "docs/operate/failures.md",
+                "docs/operate/monitoring.md"
             })
     void shouldHaveEachMetricThatAFileNames(final String file) throws IOException {
         final Set<String> names = new HashSet<>();

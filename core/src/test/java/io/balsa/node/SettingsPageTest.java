@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the page of settings with the code. */
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "settings.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
 
     @Test
     void shouldListEverySettingWithItsDefaultAndRange() throws IOException {

@@ -31,7 +31,7 @@ class SteadyStateAllocationTest {
         assertNoAllocation(stageCapacity);
     }
 
-    /** Needs the flag that {@code docs/guarantees.md} names for such a process. The build sets it. */
+    /** Needs the flag that {@code docs/reference/guarantees.md} names for such a process. The build sets it. */
     @Test
     void shouldAllocateNoMemoryWhenTheProcessHasManyDescriptors() throws Exception {
         final List<SocketChannel> others = new ArrayList<>();

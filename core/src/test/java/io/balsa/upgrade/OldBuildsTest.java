@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Follows {@code docs/upgrades.md} with the real jars of earlier releases. A client of the old release works all the time, and none of its
- * requests may fail. {@code .ci/full upgrade} builds the jars and runs this test.
+ * Follows {@code docs/operate/upgrades.md} with the real jars of earlier releases. A client of the old release works
+ * all the time, and none of its requests may fail. {@code .ci/full upgrade} builds the jars and runs this test.
  */
 @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
 class OldBuildsTest {

@@ -110,7 +110,10 @@ final class EtcdComparisonTest {
         return expected;
     }
 
-    /** Removes ids, remaining times, the order of leases and their keys, and the differences that docs/etcd.md names. */
+    /**
+     * Removes ids, remaining times, the order of leases and their keys, and the differences that docs/build/etcd.md
+     * names.
+     */
     private static String comparable(final Call<?, ?> call, final String answer) {
         final String text = OWN.matcher(answer).replaceAll("own");
         return switch (String.valueOf(call.method().getBareMethodName())) {

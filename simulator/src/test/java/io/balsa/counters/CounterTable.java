@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CounterTable {
     private static final String HEAD = """
-        # What one request costs the whole cluster: see docs/measuring.md.
+        # What one request costs the whole cluster: see docs/measure/measuring.md.
         # Written by scripts/counters --accept, compared by every build.
         """;
     private static final int DECIMALS = 4;

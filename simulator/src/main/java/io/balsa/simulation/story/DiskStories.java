@@ -164,8 +164,9 @@ final class DiskStories {
     /**
      * A majority gets old copies of its disks, one node after another. No leader may then lack an acknowledged entry.
      *
-     * <p>The story stays just inside two limits that {@code docs/guarantees.md} names. The nodes have had time to report their newer entries.
-     * And fewer than a majority of the nodes start with a copy and hear from no member with the newer log for an election timeout.
+     * <p>The story stays just inside two limits that {@code docs/internals/lost-entries.md} names. The nodes have had
+     * time to report their newer entries. And fewer than a majority of the nodes start with a copy and hear from no
+     * member with the newer log for an election timeout.
      */
     static void majorityGetsOldCopies(final StoryCluster cluster) {
         final SimRandom random = cluster.random();

@@ -241,8 +241,8 @@ public final class ServerProgram implements Callable<Integer> {
                 "  threading.mode=SHARED             SHARED: a separate thread syncs the log;"
                         + " SHARED_INLINE_SYNC: one thread does everything",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
-                "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/security.md",
-                "  etcd.port=PORT                    also serve clients of etcd, see docs/etcd.md"));
+                "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/operate/security.md",
+                "  etcd.port=PORT                    also serve clients of etcd, see docs/build/etcd.md"));
         for (final NodeSetting setting : NodeSetting.values()) {
             lines.add(String.format("  %-33s %s", setting.key() + "=" + setting.defaultValue(), setting.meaning()));
         }

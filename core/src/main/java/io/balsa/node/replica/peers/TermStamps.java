@@ -90,7 +90,7 @@ public final class TermStamps implements Stamps {
                 "a term had two leaders, so this node removes the entries of the other leader: node="
                         + status.config().nodeId() + ", fromIndex=" + fromIndex + ", lastIndex=" + log.lastIndex()
                         + ", leaderId=" + leaderId + "; a disk was replaced by an old copy:"
-                        + " see the section 'Lost entries' in docs/guarantees.md");
+                        + " see 'Lost entries' in docs/internals/lost-entries.md");
         log.truncateSuffix(fromIndex);
         return fromIndex;
     }
@@ -116,7 +116,7 @@ public final class TermStamps implements Stamps {
                     Level.WARNING,
                     damage.finding() + "; node " + status.config().nodeId()
                             + " continues until it needs this entry or restarts:"
-                            + " see the section 'Damage and lost disks' in docs/failures.md");
+                            + " see the section 'Damage and lost disks' in docs/operate/failures.md");
         }
     }
 }
