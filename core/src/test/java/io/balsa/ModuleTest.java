@@ -162,7 +162,7 @@ class ModuleTest {
         return said.toString();
     }
 
-    /** Runs a JVM with the flag that the README names for modules, and returns its output. */
+    /** Runs a JVM with the flag that docs/build/embedding.md names for modules, and returns its output. */
     private static String java(final String... arguments) throws Exception {
         final List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
