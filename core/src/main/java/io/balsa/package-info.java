@@ -6,11 +6,11 @@
  * <pre>
  *   1  bytes from a socket        gateway/ClientGateway.doWork
  *   2  request on the ring        gateway/RequestDispatcher -> client/IngressRing.offerCommand
- *   3  duty cycle takes a batch   node/DutyCycle.doWork -> ClientRequests
+ *   3  duty cycle takes a batch   node/host/DutyCycle.doWork -> Replica.submit -> ClientRequests
  *   4  index and term assigned    consensus/Raft.propose -> Leader
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
- *   6  effects leave the core     consensus/Raft.drain -> node/OutputRouter
- *      6a write and sync          log/LogSyncAgent, on a separate thread -> Raft.onPersisted
+ *   6  effects leave the core     consensus/Raft.drain -> node/replica/OutputRouter
+ *      6a write and sync          log/segment/LogSyncAgent, on a separate thread -> Raft.onPersisted
  *      6b the same bytes to peers node/replica/peers/PeerPublisher
  *   7  follower side              node/replica/peers/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
  *   8  quorum, commit index       Leader -> ProgressTracker -> JointQuorum

@@ -14,7 +14,11 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
-/** Derives the settings of each part of a node from the node's settings. */
+/**
+ * Derives the settings of each part of a node from the node's settings.
+ *
+ * @hidden for the node's subpackages
+ */
 public final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
@@ -74,6 +78,7 @@ public final class PartSettings {
         return Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config));
     }
 
+    /** Returns when and how the node takes snapshots. */
     public static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
         return new SnapshotPolicy(
                 config.nodeId(),
@@ -89,6 +94,7 @@ public final class PartSettings {
                 config.isOn(NodeSetting.WITNESS));
     }
 
+    /** Returns the length in bytes of the longest message that the node sends to a peer. */
     public static int maxMessageLength(final NodeConfig config) {
         return maxMessageLength(
                 config.getInt(NodeSetting.APPEND_MAX_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
@@ -102,6 +108,7 @@ public final class PartSettings {
                 SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
     }
 
+    /** Returns the settings of the consensus core, with new random seeds. */
     public static RaftConfig raftConfig(final NodeConfig config, final Environment environment) {
         return RaftConfig.builder(config.nodeId())
                 .ticks(config.getInt(NodeSetting.ELECTION_TICKS), config.getInt(NodeSetting.HEARTBEAT_TICKS))

@@ -18,6 +18,7 @@ public class MemoryLogStore implements DurableLog {
 
     private int entryCount;
     private boolean isFull;
+    private boolean isBusy;
 
     /** Creates a log with room for a number of entries and bytes. */
     public MemoryLogStore(final int maxEntries, final int maxBytes) {
@@ -29,6 +30,17 @@ public class MemoryLogStore implements DurableLog {
     /** From now on, the log reports that it is full. */
     public void fill() {
         isFull = true;
+    }
+
+    /** From now on, the log takes nothing, because it waits for its disk. */
+    public void stall() {
+        isFull = true;
+        isBusy = true;
+    }
+
+    @Override
+    public boolean isBusy(final int frameBytes) {
+        return isBusy;
     }
 
     @Override

@@ -12,7 +12,10 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvTxn;
+import io.balsa.log.MemoryLogStore;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.requests.LeaderClock;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -101,6 +104,32 @@ class TimersTest {
                     nodes.stream().map(node -> node.status().leaderId()).noneMatch(id -> id == 0 || id == leaderId));
         } finally {
             nodes.forEach(RaftNode::close);
+        }
+    }
+
+    @Test
+    void shouldNotReportAFullDiskWhenATimerWaitsForABusyLog() {
+        final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
+                .threadingMode(ThreadingMode.INVOKER)
+                .build();
+        final Alarms machine = new Alarms();
+        try (RaftNode node =
+                RaftNode.launch(withTime(new SimDisk(), () -> 1_000), config, machine, FatalErrorPolicy.log())) {
+            final CompletableFuture<byte[]> scheduled = node.submit(Codec.LONG.encode(DELAY_MS));
+            Spin.until(() -> node.doWork() >= 0 && scheduled.isDone());
+            assertThat(scheduled).isCompleted();
+            final ReplicaParts parts = node.parts();
+            final MemoryLogStore log = new MemoryLogStore(1_024, 1_024);
+            final LeaderClock clock =
+                    new LeaderClock(() -> 9_000, parts.raft(), log, parts.features(), parts.apply(), null, machine);
+
+            log.fill();
+            clock.startCycle();
+            assertThat(clock.isBlocked()).isTrue();
+
+            log.stall();
+            clock.startCycle();
+            assertThat(clock.isBlocked()).isFalse();
         }
     }
 

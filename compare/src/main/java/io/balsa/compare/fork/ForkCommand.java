@@ -11,12 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the command line of a fork.
  *
- * <p>On the class path, the build of the arm comes before the helper classes of this program. A benchmark runs with the JVM flags that its
- * annotations request, as in JMH.
+ * <p>On the class path, the {@link ForkHelpers} come first, because the build of an arm may contain another version of them. The build comes
+ * before the rest of this program. A benchmark runs with the JVM flags that its annotations request, as in JMH.
  *
  * <p>Threading: one thread.
  */
@@ -24,6 +25,7 @@ final class ForkCommand {
     private final Path ownJar;
     private final Path scratch;
     private final Map<List<Path>, ArmListing> listed = new HashMap<>();
+    private @Nullable Path helpers;
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -78,8 +80,14 @@ final class ForkCommand {
         return arm.javaHome().resolve("bin").resolve("java").toString();
     }
 
-    private String classPath(final Arm arm) {
-        return arm.jar() + File.pathSeparator + ownJar;
+    private String classPath(final Arm arm) throws IOException {
+        if (helpers == null) {
+            final Path jar = Files.createTempFile("versus-helpers-", ".jar");
+            jar.toFile().deleteOnExit();
+            ForkHelpers.write(jar);
+            helpers = jar;
+        }
+        return helpers + File.pathSeparator + arm.jar() + File.pathSeparator + ownJar;
     }
 
     /**

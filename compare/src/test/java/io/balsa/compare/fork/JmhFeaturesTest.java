@@ -3,6 +3,7 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkDetails.Fixtures;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,6 +32,18 @@ class JmhFeaturesTest {
         assertThat(forks).extracting(ForkRecord::failure).containsOnlyNulls();
         assertThat(forks).extracting(ForkRecord::arm).containsExactly(names);
         return forks;
+    }
+
+    @Test
+    void shouldIgnoreAnotherVersionOfVersusInABuild() throws Exception {
+        final Path build = directory.resolve("build");
+        final Path other = build.resolve(BenchmarkLister.class.getName().replace('.', '/') + ".class");
+        Files.createDirectories(other.getParent());
+        Files.writeString(other, "another version");
+
+        assertThat(new ForkCommand(CLASSES, directory)
+                        .benchmarks(new Arm("A", "A", "unknown", build, List.of(), false)))
+                .isNotEmpty();
     }
 
     @Test

@@ -85,7 +85,7 @@ public final class LeaderClock {
     }
 
     /** Called at the start of a duty cycle. Appends a time entry if a timer has expired. Returns the number of appended entries. */
-    int startCycle() {
+    public int startCycle() {
         // If the log still ends with a time entry that was written for a command, that command is waiting for log
         // space. Reuse this time entry: a new one at each attempt could take the space that the command needs.
         isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
@@ -102,7 +102,7 @@ public final class LeaderClock {
         if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
             final long nowMs = nowMs();
             isSet = nowMs >= expiryMs && write(nowMs);
-            isBlocked = nowMs >= expiryMs && !isSet && !log.canTake(FRAME_BYTES);
+            isBlocked = nowMs >= expiryMs && !isSet && !log.canTake(FRAME_BYTES) && !log.isBusy(FRAME_BYTES);
         } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
             // The cluster works, but this node is still busy with timers. Without further time entries, the state
             // machine would take this period for an outage.
@@ -113,7 +113,7 @@ public final class LeaderClock {
     }
 
     /** Returns whether a timer has expired, but the log has no room for the time entry. */
-    boolean isBlocked() {
+    public boolean isBlocked() {
         return isBlocked;
     }
 

@@ -295,6 +295,16 @@ class PeerDispatcherTest {
         assertThat(core.lines()).containsExactly("unreachable peer=4", "disconnected peer=4");
     }
 
+    @Test
+    void shouldNotCountABusyLogAsFull() {
+        log.stall();
+
+        assertThat(isTaken(appendRequest(0, 5, 9))).isTrue();
+
+        assertThat(log.lastIndex()).isZero();
+        assertThat(counters.get(NetworkCounter.APPENDS_WITHOUT_ROOM)).isZero();
+    }
+
     /** After a connection broke, the leader sends unacknowledged entries again. It may need this node to commit them. */
     @Test
     void shouldAcknowledgeExistingEntriesWhenTheDiskIsFull() {
