@@ -114,8 +114,9 @@ class TimersTest {
                 .build();
         final Alarms machine = new Alarms();
         try (RaftNode node =
-                RaftNode.launch(withTime(new SimDisk(), () -> 1_000), config, machine, FatalErrorPolicy.log())) {
-            final CompletableFuture<byte[]> scheduled = node.submit(Codec.LONG.encode(DELAY_MS));
+                        RaftNode.launch(withTime(new SimDisk(), () -> 1_000), config, machine, FatalErrorPolicy.log());
+                TypedClient<Long, String, Long> client = new TypedClient<>(BalsaClient.of(node), CODECS)) {
+            final CompletableFuture<Long> scheduled = client.commandAsync(DELAY_MS);
             Spin.until(() -> node.doWork() >= 0 && scheduled.isDone());
             assertThat(scheduled).isCompleted();
             final ReplicaParts parts = node.parts();
