@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipRefusedException;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.progress.ProgressTracker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the order of the log. The leader assigns an index to each proposal and replicates the entry. It commits the entry when a quorum
@@ -25,7 +26,9 @@ final class Leader {
     private final LeadershipTransfer transfer;
     private final LeaderReads reads;
     private final Replication replication;
-    private final UncommittedBytes uncommitted = new UncommittedBytes();
+
+    /** Created at its first use, because most replicas never need it. */
+    private @Nullable UncommittedBytes uncommitted;
 
     private int ownSlot;
     private long termStartIndex;
@@ -55,7 +58,7 @@ final class Leader {
     void start() {
         ownSlot = tracker.slotOf(state.nodeId());
         tracker.reset(state.lastIndex());
-        uncommitted.clear();
+        uncommitted = null;
         reads.start();
         replication.leaving(false);
         termStartIndex = state.terms().append(1, state.term());
@@ -134,11 +137,17 @@ final class Leader {
     private boolean isTooMuch(final int entryCount, final long bytes) {
         final RaftConfig config = state.config();
         return state.lastIndex() - state.commitIndex() + entryCount > config.maxUncommittedEntries()
-                || (uncommitted.total() > 0 && bytes > 0 && uncommitted.total() + bytes > config.maxUncommittedBytes());
+                || (uncommitted != null
+                        && uncommitted.total() > 0
+                        && bytes > 0
+                        && uncommitted.total() + bytes > config.maxUncommittedBytes());
     }
 
     private long append(final int entryCount, final long bytes) {
         if (state.config().maxUncommittedBytes() != Long.MAX_VALUE) {
+            if (uncommitted == null) {
+                uncommitted = new UncommittedBytes();
+            }
             uncommitted.add(state.lastIndex() + entryCount, bytes);
         }
         return state.terms().append(entryCount, state.term());
@@ -369,7 +378,9 @@ final class Leader {
         final long quorumIndex = tracker.committedIndex();
         if (quorumIndex >= termStartIndex) {
             state.onLeaderCommitted(quorumIndex);
-            uncommitted.onCommitted(quorumIndex);
+            if (uncommitted != null) {
+                uncommitted.onCommitted(quorumIndex);
+            }
         }
     }
 

@@ -10,12 +10,10 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class UncommittedBytes {
-    private static final long[] NONE = {};
-
     private static final int CAPACITY = 64;
 
-    private long[] lastIndexes = NONE;
-    private long[] bytes = NONE;
+    private final long[] lastIndexes = new long[CAPACITY];
+    private final long[] bytes = new long[CAPACITY];
     private int first;
     private int count;
     private long total;
@@ -25,18 +23,8 @@ final class UncommittedBytes {
         return total;
     }
 
-    void clear() {
-        first = 0;
-        count = 0;
-        total = 0;
-    }
-
     /** Adds a proposal whose last entry has the index {@code lastIndex}. */
     void add(final long lastIndex, final long proposedBytes) {
-        if (lastIndexes.length == 0) {
-            lastIndexes = new long[CAPACITY];
-            bytes = new long[CAPACITY];
-        }
         final boolean joins = count == CAPACITY;
         final int slot = (first + count - (joins ? 1 : 0)) % CAPACITY;
         lastIndexes[slot] = lastIndex;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A process can have very many groups, most of them idle. So each replica must need little memory. */
@@ -61,7 +64,7 @@ class FootprintTest {
         final long bytesPerReplica = (usedHeapBytes() - before) / replicas.size();
 
         assertThat(replicas.stream().filter(Raft::isLeader).count()).isEqualTo(GROUPS);
-        assertThat(bytesPerReplica).isLessThanOrEqualTo(MAX_BYTES_PER_REPLICA);
+        assertThat(bytesPerReplica).isPositive().isLessThanOrEqualTo(MAX_BYTES_PER_REPLICA);
     }
 
     private static void electGroup(
@@ -102,6 +105,12 @@ class FootprintTest {
         for (int i = 0; i < 4; i++) {
             System.gc();
         }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        // Read what the collection has left. The current usage also counts the allocation buffers that other threads
+        // have taken since.
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .map(MemoryPoolMXBean::getCollectionUsage)
+                .filter(Objects::nonNull)
+                .mapToLong(MemoryUsage::getUsed)
+                .sum();
     }
 }
