@@ -14,8 +14,9 @@ package io.balsa.consensus;
 public final class TermTable {
     private static final int INITIAL_RUNS = 1;
 
-    private long[] firstIndexes = new long[INITIAL_RUNS];
-    private long[] runTerms = new long[INITIAL_RUNS];
+    /** The first index and the term of each run, in pairs. One array needs less memory than two. */
+    private long[] runs = new long[2 * INITIAL_RUNS];
+
     private int runCount;
     private long baseIndex;
     private long baseTerm;
@@ -82,7 +83,7 @@ public final class TermTable {
             throw new InvariantViolation(
                     "entries in a snapshot must not be removed: fromIndex=" + fromIndex + ", baseIndex=" + baseIndex);
         }
-        while (runCount > 0 && firstIndexes[runCount - 1] >= fromIndex) {
+        while (runCount > 0 && runStart(runCount - 1) >= fromIndex) {
             runCount--;
         }
         lastIndex = Math.min(lastIndex, fromIndex - 1);
@@ -99,15 +100,14 @@ public final class TermTable {
         if (run < 0) {
             return;
         }
-        baseTerm = runTerms[run];
+        baseTerm = runTerm(run);
         baseIndex = index;
         final boolean runGoesOn = lastIndexOfRun(index) > index;
         final int dropped = runGoesOn ? run : run + 1;
         runCount -= dropped;
-        System.arraycopy(firstIndexes, dropped, firstIndexes, 0, runCount);
-        System.arraycopy(runTerms, dropped, runTerms, 0, runCount);
+        System.arraycopy(runs, 2 * dropped, runs, 0, 2 * runCount);
         if (runGoesOn) {
-            firstIndexes[0] = index + 1;
+            runs[0] = index + 1;
         }
         copyLastRun();
     }
@@ -141,13 +141,13 @@ public final class TermTable {
             return lastTerm;
         }
         final int run = runOf(index);
-        return run < 0 ? baseTerm : runTerms[run];
+        return run < 0 ? baseTerm : runTerm(run);
     }
 
     /** Returns the index of the first entry that has the same term as {@code index}, or 0 if the log no longer has that first entry. */
     long firstIndexOfTerm(final long index) {
         final int run = runOf(index);
-        return run < 0 || runTerms[run] == baseTerm ? 0 : firstIndexes[run];
+        return run < 0 || runTerm(run) == baseTerm ? 0 : runStart(run);
     }
 
     /**
@@ -159,7 +159,7 @@ public final class TermTable {
             return lastIndex;
         }
         final int next = runOf(index) + 1;
-        return next == runCount ? lastIndex : firstIndexes[next] - 1;
+        return next == runCount ? lastIndex : runStart(next) - 1;
     }
 
     /**
@@ -171,10 +171,10 @@ public final class TermTable {
         long candidate = Math.min(index, lastIndex);
         while (candidate > baseIndex) {
             final int run = runOf(candidate);
-            if (runTerms[run] <= term) {
+            if (runTerm(run) <= term) {
                 return candidate;
             }
-            candidate = firstIndexes[run] - 1;
+            candidate = runStart(run) - 1;
         }
         return candidate;
     }
@@ -184,8 +184,8 @@ public final class TermTable {
     }
 
     private void copyLastRun() {
-        lastRunIndex = runCount == 0 ? baseIndex : firstIndexes[runCount - 1];
-        lastTerm = runCount == 0 ? baseTerm : runTerms[runCount - 1];
+        lastRunIndex = runCount == 0 ? baseIndex : runStart(runCount - 1);
+        lastTerm = runCount == 0 ? baseTerm : runTerm(runCount - 1);
     }
 
     private int runOf(final long index) {
@@ -194,21 +194,28 @@ public final class TermTable {
                     + baseIndex + ", lastIndex=" + lastIndex);
         }
         int run = runCount - 1;
-        while (run >= 0 && firstIndexes[run] > index) {
+        while (run >= 0 && runStart(run) > index) {
             run--;
         }
         return run;
     }
 
     private void addRun(final long firstIndex, final long term) {
-        if (runCount == runTerms.length) {
-            firstIndexes = doubled(firstIndexes);
-            runTerms = doubled(runTerms);
+        if (2 * runCount == runs.length) {
+            runs = doubled(runs);
         }
-        firstIndexes[runCount] = firstIndex;
-        runTerms[runCount] = term;
+        runs[2 * runCount] = firstIndex;
+        runs[2 * runCount + 1] = term;
         runCount++;
         copyLastRun();
+    }
+
+    private long runStart(final int run) {
+        return runs[2 * run];
+    }
+
+    private long runTerm(final int run) {
+        return runs[2 * run + 1];
     }
 
     private static long[] doubled(final long[] values) {

@@ -52,7 +52,7 @@ class LatencyLogTest {
         try (LatencyLog log = new LatencyLog(file, 0, DAY, 60 * SECOND)) {
             final LatencyTrack track = log.track("day", List.of());
             for (int minute = 0; minute < 200; minute++) {
-                track.record(minute * 60 * SECOND, 1_000);
+                track.record(minute * 60L * SECOND, 1_000);
             }
         }
 
