@@ -58,7 +58,9 @@ final class Leader {
     void start() {
         ownSlot = tracker.slotOf(state.nodeId());
         tracker.reset(state.lastIndex());
-        uncommitted = null;
+        if (uncommitted != null) {
+            uncommitted.clear();
+        }
         reads.start();
         replication.leaving(false);
         termStartIndex = state.terms().append(1, state.term());

@@ -23,6 +23,12 @@ final class UncommittedBytes {
         return total;
     }
 
+    void clear() {
+        first = 0;
+        count = 0;
+        total = 0;
+    }
+
     /** Adds a proposal whose last entry has the index {@code lastIndex}. */
     void add(final long lastIndex, final long proposedBytes) {
         final boolean joins = count == CAPACITY;
