@@ -47,7 +47,7 @@ class PlantedSlowdownsTest {
     enum Plant {
         CLIENT("client/PipelinedClient", "public long offerCommand(", 4, "client and gateway"),
         GATEWAY("gateway/RequestDispatcher", "Verdict onCommand(", 3, "client and gateway"),
-        SYNC("log/SegmentedLog", "void force(", 500, "disks"),
+        SYNC("log/segment/SegmentedLog", "void force(", 500, "disks"),
         STORE("kv/KvStateMachine", "public void apply(", 2, "apply");
 
         private final String file;
