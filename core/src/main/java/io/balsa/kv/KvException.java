@@ -5,8 +5,7 @@ public final class KvException extends RuntimeException {
     private final KvStatus status;
     private final long revision;
 
-    /** @hidden only the store uses it */
-    public KvException(final KvStatus status, final String message) {
+    KvException(final KvStatus status, final String message) {
         this(status, 0, message);
     }
 

@@ -2,9 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.protocol.KvResultLayout;
 import io.balsa.kv.protocol.KvText;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -27,26 +25,6 @@ public record KvRecord(
         long modRevision,
         long changeCount,
         long leaseId) {
-    /**
-     * Decodes a record in the layout of {@link KvResultLayout}.
-     *
-     * @hidden only the store uses it
-     */
-    public static KvRecord decode(final DirectBuffer buffer, final int offset) {
-        final byte[] key = new byte[KvResultLayout.keyLength(buffer, offset)];
-        final byte[] value = new byte[KvResultLayout.heldLength(buffer, offset)];
-        buffer.getBytes(offset + KvResultLayout.RECORD_HEADER_LENGTH, key);
-        buffer.getBytes(offset + KvResultLayout.RECORD_HEADER_LENGTH + key.length, value);
-        return new KvRecord(
-                key,
-                value,
-                KvResultLayout.valueLength(buffer, offset),
-                KvResultLayout.createRevision(buffer, offset),
-                KvResultLayout.modRevision(buffer, offset),
-                KvResultLayout.changeCount(buffer, offset),
-                KvResultLayout.leaseId(buffer, offset));
-    }
-
     /** Returns whether this record contains the whole value. */
     boolean isWhole() {
         return value.length >= valueLength;

@@ -34,7 +34,7 @@ public record KvRecords(long revision, long count, boolean hasMore, boolean isCu
         final List<KvRecord> records = new ArrayList<>(count);
         int at = offset + KvResultLayout.RESULT_HEADER_LENGTH;
         for (int i = 0; i < count; i++) {
-            records.add(KvRecord.decode(buffer, at));
+            records.add(KvResponses.decodeRecord(buffer, at));
             at += KvResultLayout.recordLength(buffer, at);
         }
         final int flags = KvResultLayout.resultFlags(buffer, offset);

@@ -1,7 +1,6 @@
 package io.balsa.kv;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import io.balsa.kv.protocol.KvCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -82,31 +81,6 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(enable, users, roles);
     }
 
-    /**
-     * Returns a copy that contains only the given user and that user's roles. The password is omitted.
-     *
-     * @hidden only the store uses it
-     */
-    public KvRights of(final String userName) {
-        final User user = users.get(userName);
-        if (user == null) {
-            return NONE;
-        }
-        final Map<String, List<Permission>> own = new TreeMap<>(roles);
-        own.keySet().retainAll(user.roles());
-        return new KvRights(isEnabled, Map.of(userName, new User(null, user.roles())), own);
-    }
-
-    /**
-     * Returns the password of a user, or null if the user has none or does not exist.
-     *
-     * @hidden only the store uses it
-     */
-    public @Nullable KvPassword passwordOf(final String userName) {
-        final User user = users.get(userName);
-        return user == null ? null : user.password();
-    }
-
     /** Returns whether a user may do everything. */
     public boolean isRoot(final String userName) {
         final User user = users.get(userName);
@@ -119,47 +93,6 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
      * @param isWrite true to check the right to write, false to check the right to read
      */
     public boolean allows(final String userName, final KvRange range, final boolean isWrite) {
-        final User user = users.get(userName);
-        if (user == null || isRoot(userName)) {
-            return user != null;
-        }
-        return KvCoverage.covers(ranges(user, isWrite), range);
-    }
-
-    /**
-     * Finds the user's permitted ranges that contain {@code key}, and returns the highest end of these ranges. The result is empty if one
-     * of them has no upper bound, and null if no permitted range contains the key.
-     *
-     * @hidden only the store uses it
-     */
-    public byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
-        final User user = users.get(userName);
-        return user == null ? null : KvCoverage.coveredTo(ranges(user, isWrite), key);
-    }
-
-    private List<KvRange> ranges(final User user, final boolean isWrite) {
-        final List<KvRange> allowed = new ArrayList<>();
-        for (final String role : user.roles()) {
-            for (final Permission permission : roles.getOrDefault(role, List.of())) {
-                if (isWrite ? permission.canWrite() : permission.canRead()) {
-                    allowed.add(permission.range());
-                }
-            }
-        }
-        return allowed;
-    }
-
-    /** @hidden only the store uses it */
-    public byte[] encode() {
-        return KvRightsCodec.encode(this);
-    }
-
-    /**
-     * @throws IllegalArgumentException if the bytes do not contain rights
-     *
-     * @hidden only the store uses it
-     */
-    public static KvRights decode(final ByteBuffer bytes) {
-        return KvRightsCodec.decode(bytes);
+        return isRoot(userName) || KvCoverage.covers(KvCoverage.allowedRanges(this, userName, isWrite), range);
     }
 }

@@ -4,6 +4,7 @@ import io.balsa.kv.protocol.KvLogin;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.kv.protocol.KvResultLayout;
+import io.balsa.kv.protocol.KvRightsCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -52,7 +53,7 @@ public final class KvUsers {
         final int length = response.length - KvResultLayout.HEADER_LENGTH;
         final KvRights rights = length == 0
                 ? KvRights.NONE
-                : KvRights.decode(ByteBuffer.wrap(response, KvResultLayout.HEADER_LENGTH, length));
+                : KvRightsCodec.decode(ByteBuffer.wrap(response, KvResultLayout.HEADER_LENGTH, length));
         return new Version(rights, KvResultLayout.revision(buffer));
     }
 
@@ -67,7 +68,7 @@ public final class KvUsers {
     public long change(final UnaryOperator<KvRights> change) {
         while (true) {
             final Version current = read();
-            final byte[] rights = checked(change.apply(current.rights())).encode();
+            final byte[] rights = KvRightsCodec.encode(checked(change.apply(current.rights())));
             final byte[] command = KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
             try {
                 return KvResponses.revision(commands.apply(command));

@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvCoverage;
 import io.balsa.kv.protocol.KvRequestLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

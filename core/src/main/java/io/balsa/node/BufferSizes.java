@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.codec.ClientFrame;
+import io.balsa.node.settings.PartSettings;
 import java.util.Map;
 import org.agrona.BitUtil;
 

@@ -20,6 +20,8 @@ import io.balsa.network.Transport;
 import io.balsa.network.tcp.TcpSettings;
 import io.balsa.network.tcp.TcpTransport;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.settings.MemberSettings;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.tls.TlsConfig;
@@ -135,7 +137,7 @@ class MachineEnvironment implements Environment {
             final int maxMessageLength,
             final NetworkCounters counters) {
         final List<PeerAddress> peers =
-                config.members().stream().map(Member::peerAddress).toList();
+                config.members().stream().map(MemberSettings::peerAddress).toList();
         final InetSocketAddress address =
                 ListenAddress.of(config, config.listening().peerPort());
         config.tls().checkNode(config.clusterId(), config.nodeId());

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import io.balsa.network.PeerAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,8 +21,6 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
 
     /** Matches a host with optional ports. An IPv6 address needs brackets: without them, its last parts could be mistaken for ports. */
     private static final Pattern HOST_OR_ADDRESS = Pattern.compile("([^:]+|\\[.+]|::)(?::(\\d{1,5}):(\\d{1,5}))?");
-
-    private static final Pattern WILDCARD = Pattern.compile("\\[?[0.:]+]?");
 
     /** Checks the values. */
     public Member {
@@ -104,19 +101,6 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     /** Returns {@code host:peerPort:clientPort}. */
     public String address() {
         return host + ":" + peerPort + ":" + clientPort;
-    }
-
-    /** @hidden for the node */
-    public PeerAddress peerAddress() {
-        return new PeerAddress(nodeId, host, peerPort);
-    }
-
-    /**
-     * Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to such an address.
-     * @hidden for the node
-     */
-    public boolean isWildcard() {
-        return WILDCARD.matcher(host).matches();
     }
 
     /** Returns {@code host:clientPort}. */

@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.Announcement;
 import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.settings.MemberSettings;
 import io.balsa.tls.TlsConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,9 +80,9 @@ public final class NodeConfig {
 
     private static List<Member> withAdvertised(final Builder builder) {
         final List<Member> all = new ArrayList<>(builder.members);
-        final Member listed = find(all, builder.nodeId);
+        final Member listed = MemberSettings.find(all, builder.nodeId);
         final Member self = Member.ofSetting("advertise", builder.advertise, builder.nodeId, listed);
-        if (self.isWildcard()
+        if (MemberSettings.isWildcard(self)
                 || self.address().getBytes(StandardCharsets.UTF_8).length > Announcement.MAX_ADDRESS_BYTES) {
             throw new IllegalArgumentException("other machines cannot connect to this address: advertise="
                     + builder.advertise + "; write a name or address of this machine;"
@@ -152,32 +153,7 @@ public final class NodeConfig {
      * {@code members}.
      */
     public Member self() {
-        return Objects.requireNonNull(member(nodeId), "the settings were checked");
-    }
-
-    /**
-     * Returns the entry of a node in {@link #members}, or null.
-     *
-     * @hidden for the node
-     */
-    public @Nullable Member member(final int memberId) {
-        return find(members, memberId);
-    }
-
-    private static @Nullable Member find(final List<Member> all, final int memberId) {
-        return all.stream()
-                .filter(member -> member.nodeId() == memberId)
-                .findFirst()
-                .orElse(null);
-    }
-
-    /**
-     * Returns whether this node announces its address to the other members.
-     *
-     * @hidden for the node
-     */
-    public boolean isAdvertised() {
-        return isAdvertised;
+        return Objects.requireNonNull(MemberSettings.find(members, nodeId), "the settings were checked");
     }
 
     /** Returns whether {@code bind} is set. */
@@ -287,7 +263,7 @@ public final class NodeConfig {
             throw new IllegalArgumentException(
                     "setting missing: node.id; set it to the id of one of the members: members=" + members);
         }
-        if (member(nodeId) == null) {
+        if (MemberSettings.find(members, nodeId) == null) {
             throw new IllegalArgumentException("this node is not among the members: node.id=" + nodeId + ", members="
                     + members + "; correct node.id, or set advertise for a node that joins a running cluster");
         }

@@ -14,6 +14,7 @@ import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.testing.MemorySnapshot;
 import java.util.Arrays;
@@ -116,7 +117,7 @@ final class KvRequestFuzzTest {
                         KvRequestLayout.CHANGE_RIGHTS,
                         fuzz.below(4),
                         new byte[0],
-                        fuzz.mutateOneIn(2, rights(fuzz).encode()));
+                        fuzz.mutateOneIn(2, KvRightsCodec.encode(rights(fuzz))));
             case 13 ->
                 KvLogin.request(
                         KvRequestLayout.LOGIN,

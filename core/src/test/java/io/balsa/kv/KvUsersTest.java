@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.machine.KvTokens;
+import io.balsa.kv.protocol.KvCoverage;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogin;
 import io.balsa.kv.protocol.KvRequestLayout;

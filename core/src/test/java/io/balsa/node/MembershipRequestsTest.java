@@ -14,11 +14,16 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.log.LogStore;
+import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.members.MembershipRequests;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.PeerIndexes;
+import io.balsa.node.replica.peers.PeerReports;
+import io.balsa.node.replica.peers.Zones;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,16 +49,18 @@ class MembershipRequestsTest {
     private long sequence;
 
     private MembershipRequests requestsOf(final Raft leader, final IntPredicate connected) {
-        final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), null));
+        final PeerIndexes indexes = new PeerIndexes(1, doingNothing(ReplicaState.class));
+        final PeerReports reports = new PeerReports(config, leader, indexes, new Zones(config, leader), 0);
+        final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports));
         return new MembershipRequests(
                 config, leader, doingNothing(LogStore.class), config::members, connected, nodeId -> false, rule);
     }
 
     private static <T> T doingNothing(final Class<T> type) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (proxy, method, values) -> method.getReturnType() == boolean.class ? Boolean.TRUE : null));
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> Map.of(
+                                boolean.class, true, Map.class, Map.of())
+                        .get(method.getReturnType())));
     }
 
     private final RaftOutput output = (RaftOutput) Proxy.newProxyInstance(

@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;

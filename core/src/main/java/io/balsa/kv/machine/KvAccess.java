@@ -12,6 +12,7 @@ import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResultLayout;
+import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.CommandRejectedException;
@@ -21,7 +22,10 @@ import io.balsa.statemachine.Timers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +73,7 @@ public final class KvAccess {
         final byte[] bytes = storedRights();
         tokens.reload();
         callers = new KvCallers(
-                bytes.length == 0 ? KvRights.NONE : KvRights.decode(ByteBuffer.wrap(bytes)), version(), tokens);
+                bytes.length == 0 ? KvRights.NONE : KvRightsCodec.decode(ByteBuffer.wrap(bytes)), version(), tokens);
         isStrict = store.system().seek(STRICT, 0, STRICT.capacity());
     }
 
@@ -218,7 +222,7 @@ public final class KvAccess {
      */
     void salt(final ResponseWriter response) {
         final byte[] name = value();
-        final KvPassword password = callers.rights().passwordOf(new String(name, UTF_8));
+        final KvPassword password = KvLogin.passwordOf(callers.rights(), new String(name, UTF_8));
         final byte[] salt = password == null
                 ? KvPasswordKeys.hash(ByteBuffer.allocate(KvPasswordKeys.KEY_LENGTH + name.length)
                         .put(KvPasswordKeys.hash(storedRights()))
@@ -247,7 +251,7 @@ public final class KvAccess {
         }
         final KvRights changed;
         try {
-            changed = KvRights.decode(ByteBuffer.wrap(value()));
+            changed = KvRightsCodec.decode(ByteBuffer.wrap(value()));
         } catch (final IllegalArgumentException e) {
             reads.answer(response, KvStatus.MALFORMED);
             return;
@@ -277,7 +281,8 @@ public final class KvAccess {
      * response contains no users or roles.
      */
     void describeOwn(final ResponseWriter response) {
-        describe((callers.isEnabled() ? callers.rights().of(currentUser) : KvRights.NONE).encode(), response);
+        final KvRights own = callers.isEnabled() ? ownRights(callers.rights(), currentUser) : KvRights.NONE;
+        describe(KvRightsCodec.encode(own), response);
     }
 
     private void describe(final byte[] bytes, final ResponseWriter response) {
@@ -291,7 +296,7 @@ public final class KvAccess {
     }
 
     private static @Nullable DirectBuffer passwordOf(final KvRights rights, final String name) {
-        final KvPassword password = rights.passwordOf(name);
+        final KvPassword password = KvLogin.passwordOf(rights, name);
         return password == null ? null : new UnsafeBuffer(password.verifier());
     }
 
@@ -314,5 +319,16 @@ public final class KvAccess {
 
     private byte[] value() {
         return KvCallers.bytes(request.buffer(), request.valueOffset(), request.valueLength());
+    }
+
+    /** Returns a copy that contains only the given user and that user's roles. The password is omitted. */
+    private static KvRights ownRights(final KvRights rights, final String userName) {
+        final KvRights.User user = rights.users().get(userName);
+        if (user == null) {
+            return KvRights.NONE;
+        }
+        final Map<String, List<KvRights.Permission>> own = new TreeMap<>(rights.roles());
+        own.keySet().retainAll(user.roles());
+        return new KvRights(rights.isEnabled(), Map.of(userName, new KvRights.User(null, user.roles())), own);
     }
 }

@@ -124,7 +124,7 @@ public final class KvCallers {
             return null;
         }
         final String name = new String(bytes(login, offset + nameOffset, length - nameOffset), UTF_8);
-        final KvPassword password = rights.passwordOf(name);
+        final KvPassword password = KvLogin.passwordOf(rights, name);
         final byte[] key = bytes(login, offset + KvLogin.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
         return password != null && KvPasswordKeys.accepts(password, key) ? name : null;
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
+import io.balsa.kv.protocol.KvCoverage;
 import io.balsa.kv.protocol.KvItem;
 import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvPasswordKeys;
@@ -132,7 +133,8 @@ final class KvPermits {
             return owner == 0 || owner == ownerId(user);
         }
         while (length > 0) {
-            final byte[] end = rights.allowedTo(user, bytes(key, 0, length), isWrite);
+            final byte[] end =
+                    KvCoverage.coveredTo(KvCoverage.allowedRanges(rights, user, isWrite), bytes(key, 0, length));
             if (end == null) {
                 return false;
             }

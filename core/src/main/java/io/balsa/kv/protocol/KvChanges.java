@@ -83,11 +83,11 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
         for (int i = 0; i < count; i++) {
             final int flags = buffer.getInt(at, ORDER);
             at += CHANGE_HEADER_LENGTH;
-            final KvRecord record = KvRecord.decode(buffer, at);
+            final KvRecord record = KvResponses.decodeRecord(buffer, at);
             at += KvResultLayout.recordLength(buffer, at);
             KvRecord previous = null;
             if ((flags & HAS_PREVIOUS) != 0) {
-                previous = KvRecord.decode(buffer, at);
+                previous = KvResponses.decodeRecord(buffer, at);
                 at += KvResultLayout.recordLength(buffer, at);
             }
             changes.add(new KvChange((flags & IS_DELETE) != 0, record, previous));

@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates a client. After a login, each request contains a token, see {@link #asUser}.
@@ -63,7 +64,7 @@ public final class KvLogin {
      * continue. Tools that set the same password again and again would otherwise end them.
      */
     public static KvPassword password(final KvRights rights, final String name, final String password) {
-        final KvPassword old = rights.passwordOf(name);
+        final KvPassword old = passwordOf(rights, name);
         return old != null && KvPasswordKeys.accepts(old, KvPasswordKeys.key(password, old.salt(), old.iterations()))
                 ? old
                 : KvPassword.of(password);
@@ -104,5 +105,11 @@ public final class KvLogin {
         final byte[] token = new byte[TOKEN_LENGTH];
         new SecureRandom().nextBytes(token);
         return token;
+    }
+
+    /** Returns the password of a user, or null if the user has none or does not exist. */
+    public static @Nullable KvPassword passwordOf(final KvRights rights, final String userName) {
+        final KvRights.User user = rights.users().get(userName);
+        return user == null ? null : user.password();
     }
 }

@@ -41,6 +41,7 @@ public final class KvProbe {
     private static KvException otherService(final String found) {
         return new KvException(
                 KvStatus.UNSUPPORTED,
+                0,
                 "the cluster does not run the key-value store, so nothing was written: a test query got " + found
                         + "; check the addresses");
     }

@@ -2,6 +2,7 @@ package io.balsa.kv.protocol;
 
 import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvException;
+import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvStatus;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,6 +43,7 @@ public final class KvResponses {
         if (response.capacity() < leastLength || KvResponseLayout.format(response, 0) != KvResponseLayout.FORMAT) {
             throw new KvException(
                     KvStatus.UNSUPPORTED,
+                    0,
                     "not a response of the key-value store: length=" + response.capacity()
                             + "; check that the cluster runs this store, in a compatible version");
         }
@@ -79,5 +81,21 @@ public final class KvResponses {
                     default -> "the store rejected the request: status=" + status;
                 };
         return new KvException(status, revision, message);
+    }
+
+    /** Decodes a record in the layout of {@link KvResultLayout}. */
+    public static KvRecord decodeRecord(final DirectBuffer buffer, final int offset) {
+        final byte[] key = new byte[KvResultLayout.keyLength(buffer, offset)];
+        final byte[] value = new byte[KvResultLayout.heldLength(buffer, offset)];
+        buffer.getBytes(offset + KvResultLayout.RECORD_HEADER_LENGTH, key);
+        buffer.getBytes(offset + KvResultLayout.RECORD_HEADER_LENGTH + key.length, value);
+        return new KvRecord(
+                key,
+                value,
+                KvResultLayout.valueLength(buffer, offset),
+                KvResultLayout.createRevision(buffer, offset),
+                KvResultLayout.modRevision(buffer, offset),
+                KvResultLayout.changeCount(buffer, offset),
+                KvResultLayout.leaseId(buffer, offset));
     }
 }

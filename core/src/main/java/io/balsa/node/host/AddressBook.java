@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.settings.MemberSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -57,7 +58,7 @@ final class AddressBook {
         // A node that has announced an address before must announce its current address, even if the setting
         // "advertise" is not set. Otherwise, the members would keep the old address.
         final Announcement own = own();
-        if (own == null ? config.isAdvertised() : !config.self().isWildcard()) {
+        if (own == null ? MemberSettings.isAdvertised(config) : !MemberSettings.isWildcard(config.self())) {
             mergeFirstHand(new Announcement(config.nodeId(), 1, config.self().address()));
         }
     }
@@ -92,7 +93,10 @@ final class AddressBook {
             final Member member = find(nodeId);
             if (known != null && (known.generation() != Announcement.FROM_SETTINGS || member == null)) {
                 all.add(known);
-            } else if (member != null && !member.isWildcard() && nodeId != config.nodeId() && isMember.test(nodeId)) {
+            } else if (member != null
+                    && !MemberSettings.isWildcard(member)
+                    && nodeId != config.nodeId()
+                    && isMember.test(nodeId)) {
                 all.add(new Announcement(nodeId, Announcement.FROM_SETTINGS, member.address()));
             }
         }
@@ -119,14 +123,16 @@ final class AddressBook {
     @Nullable
     Member find(final int nodeId) {
         final Announcement announcement = announced.get(nodeId);
-        return announcement == null || nodeId == config.nodeId() ? config.member(nodeId) : memberOf(announcement);
+        return announcement == null || nodeId == config.nodeId()
+                ? MemberSettings.find(config.members(), nodeId)
+                : memberOf(announcement);
     }
 
     /** Adds an announcement that a member has passed on, unless a newer announcement for that node is known. */
     void merge(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
-        final boolean isListed =
-                announcement.generation() == Announcement.FROM_SETTINGS && config.member(announcement.nodeId()) != null;
+        final boolean isListed = announcement.generation() == Announcement.FROM_SETTINGS
+                && MemberSettings.find(config.members(), announcement.nodeId()) != null;
         if (isListed || (known != null && !announcement.replaces(known))) {
             return;
         }
@@ -175,7 +181,7 @@ final class AddressBook {
         if (own != null && own.replaces(other)) {
             return null;
         }
-        if (own != null && !config.self().isWildcard()) {
+        if (own != null && !MemberSettings.isWildcard(config.self())) {
             put(new Announcement(
                     config.nodeId(), other.generation() + 1, config.self().address()));
         }

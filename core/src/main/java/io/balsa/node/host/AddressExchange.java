@@ -10,12 +10,13 @@ import io.balsa.network.Transport;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.PartSettings;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.members.Addresses;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.AnnouncementPublisher;
+import io.balsa.node.settings.MemberSettings;
+import io.balsa.node.settings.PartSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -198,7 +199,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
                 .forEach(member -> NodeEvents.addressLearned(config.nodeId(), member));
         known = now;
         nodeIds = now.stream().mapToInt(Member::nodeId).toArray();
-        open.transport().setPeers(now.stream().map(Member::peerAddress).toList());
+        open.transport().setPeers(now.stream().map(MemberSettings::peerAddress).toList());
         final Announcement own = book.own();
         if (own != null && own.address().equals(config.self().address())) {
             open.transport().introduce(own);
@@ -228,7 +229,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
      * membership. All nodes in the address book are then regular peers, because each of them may be the leader.
      */
     private boolean isRegular(final int nodeId) {
-        return membership.contains(nodeId) || config.member(nodeId) != null || !membership.contains(config.nodeId());
+        return membership.contains(nodeId)
+                || MemberSettings.find(config.members(), nodeId) != null
+                || !membership.contains(config.nodeId());
     }
 
     private void admit(final int nodeId) {

@@ -14,6 +14,7 @@ import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.settings.MemberSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -119,8 +120,8 @@ final class AddressFile implements Agent {
      * Returns null if the setting has no usable address, or if the generation of {@code former} cannot be increased.
      */
     private @Nullable Announcement replacement(final Announcement former) {
-        final Member entry = config.member(former.nodeId());
-        if (entry == null || entry.isWildcard() || former.generation() == Announcement.FROM_SETTINGS) {
+        final Member entry = MemberSettings.find(config.members(), former.nodeId());
+        if (entry == null || MemberSettings.isWildcard(entry) || former.generation() == Announcement.FROM_SETTINGS) {
             return null;
         }
         final Announcement next = new Announcement(former.nodeId(), former.generation() + 1, entry.address());
@@ -128,7 +129,7 @@ final class AddressFile implements Agent {
     }
 
     private int settingChecksum(final int memberId) {
-        final Member entry = config.member(memberId);
+        final Member entry = MemberSettings.find(config.members(), memberId);
         final CRC32C checksum = new CRC32C();
         if (entry != null) {
             checksum.update(entry.address().getBytes(StandardCharsets.UTF_8));

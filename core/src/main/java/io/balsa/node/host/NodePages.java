@@ -4,7 +4,7 @@ import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.PartSettings;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.balsa.node.replica.leadership.StuckCommits;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.StrandedReads;
+import io.balsa.node.replica.requests.WaitingReads;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -28,6 +29,7 @@ final class AvailabilityCheck {
     private static final int MANY_ELECTIONS = 10;
 
     private final Raft raft;
+    private final HandOver handOver;
     private final ClientRequests requests;
     private final ApplyAgent apply;
     private final AdminRequests adminRequests;
@@ -40,21 +42,19 @@ final class AvailabilityCheck {
     private final PreferredLeader preferredLeader;
 
     AvailabilityCheck(
-            final NodeConfig config,
-            final Raft raft,
+            final ReplicaParts parts,
+            final HostServices host,
             final ClientRequests requests,
-            final ApplyAgent apply,
-            final AdminRequests adminRequests,
-            final GracefulStop gracefulStop,
-            final StrandedReads strandedReads,
-            final LaterMembers laterMembers,
-            final IntPredicate isConnected) {
-        this.raft = raft;
+            final WaitingReads reads) {
+        final NodeConfig config = parts.config();
+        final IntPredicate isConnected = parts.features()::isConnected;
         this.requests = requests;
-        this.apply = apply;
-        this.adminRequests = adminRequests;
-        this.gracefulStop = gracefulStop;
-        this.strandedReads = strandedReads;
+        raft = parts.raft();
+        handOver = parts.handOver();
+        apply = parts.apply();
+        adminRequests = parts.adminRequests();
+        gracefulStop = parts.gracefulStop();
+        strandedReads = new StrandedReads(reads, host.networkCounters(), leaderWaitTicks(config));
         final int stallTicks =
                 -Math.floorDiv(-config.getInt(NodeSetting.SYNC_STALL_MS), config.getInt(NodeSetting.TICK_MS));
         impairedLeader = new ImpairedLeader(
@@ -63,7 +63,7 @@ final class AvailabilityCheck {
                 IntStream.of(config.preferredLeaders()).anyMatch(nodeId -> nodeId == config.nodeId()));
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
-        this.laterMembers = laterMembers;
+        laterMembers = new LaterMembers(config, raft, host.addresses()::nodeIds, isConnected);
         preferredLeader = new PreferredLeader(config, stallTicks, isConnected);
     }
 
@@ -81,7 +81,6 @@ final class AvailabilityCheck {
 
     void tick() {
         laterMembers.tick();
-        final HandOver handOver = adminRequests.handOver();
         if (gracefulStop.isAsked()) {
             requests.close();
             gracefulStop.tick(handOver);

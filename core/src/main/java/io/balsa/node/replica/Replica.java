@@ -9,7 +9,6 @@ import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import io.balsa.node.CommandStage;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.PartSettings;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.ChangeRequests;
@@ -20,8 +19,8 @@ import io.balsa.node.replica.requests.CommandVersions;
 import io.balsa.node.replica.requests.LeaderClock;
 import io.balsa.node.replica.requests.SessionOwners;
 import io.balsa.node.replica.requests.StateProof;
-import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +71,7 @@ public final class Replica {
 
         versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
         sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
-        changes = new ChangeRequests(nodeId, raft, parts.adminRequests(), apply, host.replies());
+        changes = new ChangeRequests(nodeId, raft, parts.handOver(), parts.adminRequests(), apply, host.replies());
         final LeaderClock clock =
                 new LeaderClock(host.timeMs(), raft, log, features, apply, versions, parts.stateMachine());
         final WaitingReads reads = new WaitingReads(
@@ -98,16 +97,7 @@ public final class Replica {
         parts.reports().connect(output);
         parts.states().connect(output);
         parts.snapshots().connect(new SnapshotPublisher(peers, GROUP_ID), parts.peerOrigins(), parts::onMembership);
-        availability = new AvailabilityCheck(
-                config,
-                raft,
-                requests,
-                apply,
-                parts.adminRequests(),
-                parts.gracefulStop(),
-                new StrandedReads(reads, host.networkCounters(), AvailabilityCheck.leaderWaitTicks(config)),
-                new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected),
-                features::isConnected);
+        availability = new AvailabilityCheck(parts, host, requests, reads);
     }
 
     /** Returns whether another thread has work for this replica. */

@@ -12,8 +12,8 @@ import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.PartSettings;
 import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.AnnouncementHandler;
@@ -24,6 +24,7 @@ import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.peers.TermStamps;
 import io.balsa.node.replica.peers.Zones;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.LocalReplica;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.NodeCounters;
@@ -51,6 +52,7 @@ public final class ReplicaParts {
     private final PeerIndexes peerIndexes;
     private final PeerReports reports;
     private final Features features;
+    private final HandOver handOver;
     private final AdminRequests adminRequests;
     private final GracefulStop gracefulStop;
     private final ReadQueue reads;
@@ -92,8 +94,9 @@ public final class ReplicaParts {
         reports = new PeerReports(config, raft, peerIndexes, zones, newestCommandVersion);
         features = new Features(nodeId, raft.status(), reports);
         witnessRule = new WitnessRule(config, raft, features);
+        handOver = new HandOver(raft);
         adminRequests = new AdminRequests(
-                config, raft, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
+                config, handOver, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
         gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));
 
         reads = new ReadQueue(
@@ -217,6 +220,10 @@ public final class ReplicaParts {
 
     public Features features() {
         return features;
+    }
+
+    public HandOver handOver() {
+        return handOver;
     }
 
     public AdminRequests adminRequests() {

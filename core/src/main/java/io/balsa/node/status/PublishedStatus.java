@@ -11,7 +11,7 @@ import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.PartSettings;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
 import java.util.List;
 import java.util.Objects;

@@ -114,10 +114,10 @@ public final class StageRecorder {
             final int offset = offsetOf(number);
             put(offset + INDEX_OFFSET, number * every);
             for (final CommandStage stage : STAGES) {
-                put(offset + stage.offset(), NEVER);
+                put(offset + timeOffset(stage), NEVER);
             }
-            put(offset + CommandStage.RECEIVED.offset(), receivedNs);
-            put(offset + CommandStage.APPENDED.offset(), appendedNs);
+            put(offset + timeOffset(CommandStage.RECEIVED), receivedNs);
+            put(offset + timeOffset(CommandStage.APPENDED), appendedNs);
         }
     }
 
@@ -146,7 +146,7 @@ public final class StageRecorder {
             // If the ring was full when the command was appended, the slot contains an older sample. Do not overwrite
             // that sample.
             if (ring.getLong(offset + INDEX_OFFSET, ByteOrder.LITTLE_ENDIAN) == number * every) {
-                put(offset + stage.offset(), nowNs);
+                put(offset + timeOffset(stage), nowNs);
             }
         }
         reachedIndex[stage.ordinal()] = untilIndex;
@@ -212,5 +212,18 @@ public final class StageRecorder {
 
     private void put(final int offset, final long value) {
         ring.putLong(offset, value, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the offset of a stage's timestamp within a sample, in bytes. */
+    private static int timeOffset(final CommandStage stage) {
+        return switch (stage) {
+            case RECEIVED -> StageSampleEncoder.receivedNsEncodingOffset();
+            case APPENDED -> StageSampleEncoder.appendedNsEncodingOffset();
+            case SENT -> StageSampleEncoder.sentNsEncodingOffset();
+            case DURABLE -> StageSampleEncoder.durableNsEncodingOffset();
+            case COMMITTED -> StageSampleEncoder.committedNsEncodingOffset();
+            case APPLIED -> StageSampleEncoder.appliedNsEncodingOffset();
+            case ANSWERED -> StageSampleEncoder.answeredNsEncodingOffset();
+        };
     }
 }

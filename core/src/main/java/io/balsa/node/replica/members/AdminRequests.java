@@ -52,7 +52,7 @@ public final class AdminRequests {
      */
     public AdminRequests(
             final NodeConfig config,
-            final Raft raft,
+            final HandOver handOver,
             final PublishedStatus status,
             final LogStore log,
             final Addresses addresses,
@@ -60,16 +60,11 @@ public final class AdminRequests {
             final IntPredicate isTooOld,
             final WitnessRule witnessRule) {
         nodeId = config.nodeId();
-        this.raft = raft;
-        handOver = new HandOver(raft);
+        raft = handOver.raft();
+        this.handOver = handOver;
         this.status = status;
         memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
         newcomers = new Newcomers(config, raft.status(), addresses);
-    }
-
-    /** Returns the hand-over, which operators share with the policies of the node. */
-    public HandOver handOver() {
-        return handOver;
     }
 
     /** Requests a membership change; see {@link io.balsa.node.RaftNode#changeMembership}. */
@@ -99,7 +94,7 @@ public final class AdminRequests {
 
     private void beginJoin(final int wantedId, final CompletableFuture<String> done) {
         if (!raft.isLeader()) {
-            done.completeExceptionally(ChangeException.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
+            done.completeExceptionally(ChangeFailures.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
             return;
         }
         final int newId;
@@ -178,7 +173,7 @@ public final class AdminRequests {
     private void begin(final int targetId, final CompletableFuture<Void> done) {
         final int refusal = handOver.start(HandOver.Reason.OPERATOR, targetId);
         if (refusal < 0) {
-            done.completeExceptionally(ChangeException.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
+            done.completeExceptionally(ChangeFailures.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
         } else {
             transfers.add(new Transfer(targetId, done));
         }
@@ -206,7 +201,7 @@ public final class AdminRequests {
             transfer.done().complete(null);
         } else {
             transfer.done()
-                    .completeExceptionally(ChangeException.unknown(
+                    .completeExceptionally(ChangeFailures.unknown(
                             TRANSFER + transfer.targetId(), nodeId, "the target node did not become leader in time"));
         }
     }
@@ -228,7 +223,7 @@ public final class AdminRequests {
 
     private void refuseRequests() {
         for (Request request = requests.poll(); request != null; request = requests.poll()) {
-            request.fail().accept(ChangeException.stopped(nodeId));
+            request.fail().accept(ChangeFailures.stopped(nodeId));
         }
     }
 }

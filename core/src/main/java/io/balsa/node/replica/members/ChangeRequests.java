@@ -10,6 +10,7 @@ import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.node.ChangeException;
+import io.balsa.node.replica.leadership.HandOver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ public final class ChangeRequests {
 
     private final int nodeId;
     private final Raft raft;
+    private final HandOver handOver;
     private final AdminRequests adminRequests;
     private final AdministratorCheck administrators;
     private final EgressRing egress;
@@ -35,11 +37,13 @@ public final class ChangeRequests {
     public ChangeRequests(
             final int nodeId,
             final Raft raft,
+            final HandOver handOver,
             final AdminRequests adminRequests,
             final ApplyAgent apply,
             final EgressRing egress) {
         this.nodeId = nodeId;
         this.raft = raft;
+        this.handOver = handOver;
         this.adminRequests = adminRequests;
         administrators = apply.administrators();
         this.egress = egress;
@@ -147,13 +151,10 @@ public final class ChangeRequests {
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);
-        if (targetId == nodeId
-                && raft.isLeader()
-                && adminRequests.handOver().hasSuccessor()
-                && adminRequests.leavesQuorum(removal)) {
-            adminRequests.handOver().tryLeave();
+        if (targetId == nodeId && raft.isLeader() && handOver.hasSuccessor() && adminRequests.leavesQuorum(removal)) {
+            handOver.tryLeave();
             return CompletableFuture.failedFuture(
-                    ChangeException.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
+                    ChangeFailures.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
         }
         return adminRequests.changeMembership(removal);
     }

@@ -118,7 +118,7 @@ public final class MembershipRequests {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
         if (tooOldId != 0) {
-            done.completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
+            done.completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
             return;
         }
         final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, isConnected);
@@ -214,11 +214,11 @@ public final class MembershipRequests {
         // request.
         final int tooOldId = admission.newVoter(isTooOld);
         if (tooOldId != 0) {
-            admission.done().completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
+            admission.done().completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
             return true;
         }
         if (admission.isOverruled()) {
-            admission.done().completeExceptionally(ChangeException.overruled(CHANGE, nodeId));
+            admission.done().completeExceptionally(ChangeFailures.overruled(CHANGE, nodeId));
             return true;
         }
         final ChangeException objection = raft.isLeader() ? witnessRule.objection(admission.wanted()) : null;
@@ -249,7 +249,7 @@ public final class MembershipRequests {
                     .done()
                     .completeExceptionally(
                             isAbsent
-                                    ? ChangeException.absent(CHANGE, nodeId, admission.absentId())
+                                    ? ChangeFailures.absent(CHANGE, nodeId, admission.absentId())
                                     : refused(Refusal.NOT_CAUGHT_UP, admission));
         }
         return isGivenUp;
@@ -270,7 +270,7 @@ public final class MembershipRequests {
 
     private ChangeException refused(final int refusal, final VoterAdmission admission) {
         if (refusal == Refusal.ZONES) {
-            return ChangeException.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
+            return ChangeFailures.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
         }
         final int neededId =
                 switch (refusal) {
@@ -279,8 +279,8 @@ public final class MembershipRequests {
                     default -> 0;
                 };
         return neededId == 0
-                ? ChangeException.refused(CHANGE, nodeId, refusal, raft.leaderId())
-                : ChangeException.needed(CHANGE, nodeId, refusal, neededId);
+                ? ChangeFailures.refused(CHANGE, nodeId, refusal, raft.leaderId())
+                : ChangeFailures.needed(CHANGE, nodeId, refusal, neededId);
     }
 
     /**
@@ -393,12 +393,12 @@ public final class MembershipRequests {
 
     void close() {
         changes.removeIf(change -> forsake(change.done(), "the node stops"));
-        admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeException.stopped(nodeId)));
+        admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeFailures.stopped(nodeId)));
         admissions.clear();
     }
 
     private boolean forsake(final CompletableFuture<Membership> done, final String why) {
-        done.completeExceptionally(ChangeException.unknown(CHANGE, nodeId, why));
+        done.completeExceptionally(ChangeFailures.unknown(CHANGE, nodeId, why));
         return true;
     }
 }

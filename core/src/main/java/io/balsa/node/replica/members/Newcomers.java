@@ -5,6 +5,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.settings.MemberSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -70,7 +71,7 @@ final class Newcomers {
                     + " protocol version is too old: nodeId=" + member.nodeId()
                     + "; restart that member with this release and without peer.version");
         }
-        if (member.isWildcard()) {
+        if (MemberSettings.isWildcard(member)) {
             throw new IllegalArgumentException(
                     "a new node would not be able to connect to the wildcard address of a member: member=" + member
                             + "; set 'advertise' and 'bind' for that member, and restart it");

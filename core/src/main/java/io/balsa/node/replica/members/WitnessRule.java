@@ -11,8 +11,8 @@ import io.balsa.network.Feature;
 import io.balsa.node.ChangeException;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.PartSettings;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.settings.PartSettings;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +122,7 @@ public final class WitnessRule {
     }
 
     private ChangeException refused(final int refusal, final String details) {
-        return ChangeException.explained(CHANGE, nodeId, refusal, details);
+        return ChangeFailures.explained(CHANGE, nodeId, refusal, details);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Feature;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.PartSettings;
+import io.balsa.node.settings.PartSettings;
 import org.agrona.collections.Int2IntHashMap;
 
 /**

@@ -5,7 +5,7 @@ import io.balsa.apply.SessionUsers;
 import io.balsa.client.SessionGuard;
 import io.balsa.log.LogStore;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.PartSettings;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.tls.TlsMode;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,10 @@
-package io.balsa.kv;
+package io.balsa.kv.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: stateless.
  */
-final class KvRightsCodec {
+public final class KvRightsCodec {
     private static final byte[] NONE = new byte[0];
     private static final int READ = 1;
     private static final int WRITE = 2;
@@ -33,7 +36,7 @@ final class KvRightsCodec {
 
     private KvRightsCodec() {}
 
-    static byte[] encode(final KvRights rights) {
+    public static byte[] encode(final KvRights rights) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         put(out, rights.isEnabled() ? 1 : 0);
         put(out, rights.users().size());
@@ -64,7 +67,7 @@ final class KvRightsCodec {
     }
 
     /** @throws IllegalArgumentException if the bytes do not contain rights */
-    static KvRights decode(final ByteBuffer in) {
+    public static KvRights decode(final ByteBuffer in) {
         try {
             final boolean isEnabled = in.getInt() == 1;
             final Map<String, KvRights.User> users = new TreeMap<>();

@@ -1,14 +1,34 @@
-package io.balsa.kv;
+package io.balsa.kv.protocol;
 
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether several ranges together cover a given range. Threading: stateless. */
-final class KvCoverage {
+public final class KvCoverage {
     private KvCoverage() {}
 
-    static boolean covers(final List<KvRange> allowed, final KvRange wanted) {
+    /** Returns the ranges that the permissions of a user's roles name. An unknown user has none. */
+    public static List<KvRange> allowedRanges(final KvRights rights, final String userName, final boolean isWrite) {
+        final KvRights.User user = rights.users().get(userName);
+        if (user == null) {
+            return List.of();
+        }
+        final List<KvRange> allowed = new ArrayList<>();
+        for (final String role : user.roles()) {
+            for (final KvRights.Permission permission : rights.roles().getOrDefault(role, List.of())) {
+                if (isWrite ? permission.canWrite() : permission.canRead()) {
+                    allowed.add(permission.range());
+                }
+            }
+        }
+        return allowed;
+    }
+
+    public static boolean covers(final List<KvRange> allowed, final KvRange wanted) {
         byte[] from = wanted.from();
         final byte[] end = end(wanted);
         while (true) {
@@ -27,7 +47,7 @@ final class KvCoverage {
      * Returns the highest end of all ranges that contain a key. The result is an empty array if one of these ranges has no upper bound, and
      * null if no range contains the key.
      */
-    static byte @Nullable [] coveredTo(final List<KvRange> allowed, final byte[] from) {
+    public static byte @Nullable [] coveredTo(final List<KvRange> allowed, final byte[] from) {
         byte[] furthest = null;
         for (final KvRange range : allowed) {
             if (range.contains(from)) {
@@ -42,7 +62,7 @@ final class KvCoverage {
     }
 
     /** Returns the first key after a range, empty if there is no upper bound. */
-    static byte[] end(final KvRange range) {
+    public static byte[] end(final KvRange range) {
         return range.isOneKey() ? Arrays.copyOf(range.from(), range.from().length + 1) : range.to();
     }
 }

@@ -1,10 +1,13 @@
-package io.balsa.node;
+package io.balsa.node.settings;
 
 import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.node.Environment;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.peers.IndexReportHandler;
 import io.balsa.node.replica.peers.PeerPublisher;
@@ -14,11 +17,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Derives the settings of each part of a node from the node's settings.
- *
- * @hidden for the node's subpackages
- */
+/** Derives the settings of each part of a node from the node's settings. */
 public final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
@@ -66,7 +65,7 @@ public final class PartSettings {
      * Returns the minimum free room in a log that cannot grow, in bytes. With less room, the log counts as full, and the node compacts it.
      * This room is enough for the longest command, with its headers and the entry that sets the clock.
      */
-    static int leastRoomBytes(final NodeConfig config) {
+    private static int leastRoomBytes(final NodeConfig config) {
         final int headersBytes = EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
         return Math.max(
                 config.getInt(NodeSetting.SEGMENT_BYTES) / 4,
@@ -101,7 +100,7 @@ public final class PartSettings {
     }
 
     /** Returns the length in bytes of the longest message that a node with these limits sends to a peer. */
-    static int maxMessageLength(final int appendBytes, final int commandBytes) {
+    public static int maxMessageLength(final int appendBytes, final int commandBytes) {
         final int maxPayloadLength = commandBytes + EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
         return Math.max(
                 PeerPublisher.maxMessageLength(appendBytes, maxPayloadLength),
