@@ -3,16 +3,21 @@ package io.balsa.log.directory;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
+import io.balsa.disk.DiskFullException;
+import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Origin} of this node's log: the random id that identifies the log. The origin is first written to the log. Once it is
@@ -36,8 +41,14 @@ public final class LogOrigin {
     private Runnable beforeOtherLog = () -> {};
     private Executor writer = Runnable::run;
 
-    /** Number of marks that the writer has not made durable yet. */
-    private final AtomicInteger unstoredCount = new AtomicInteger();
+    /** Number of marks that the writer has yet to write. */
+    private final AtomicInteger writingCount = new AtomicInteger();
+
+    /** Why the writer's last write failed, null if it succeeded. */
+    private volatile @Nullable IOException failure;
+
+    /** Whether the file may still hold an origin that this node has given up. Only the writer uses this field. */
+    private boolean mayNameOtherLog;
 
     /** Whether the awaited snapshot was discarded, and no transfer has started since then. */
     private boolean isDiscarded;
@@ -121,9 +132,14 @@ public final class LogOrigin {
         writer = newWriter;
     }
 
-    /** Returns whether all writes of the origin's file have ended. Any thread. */
-    public boolean isStored() {
-        return unstoredCount.get() == 0;
+    /** Returns whether a write of the origin's file has not ended yet. Any thread. */
+    public boolean isWriting() {
+        return writingCount.get() != 0;
+    }
+
+    /** Returns why the last write of the origin's file failed, or null if it succeeded. Check {@link #isWriting} first. Any thread. */
+    public @Nullable IOException failure() {
+        return failure;
     }
 
     /** Returns the origin, or {@link Origin#NONE}. */
@@ -223,7 +239,7 @@ public final class LogOrigin {
     /**
      * Handles the start of a snapshot transfer, which may replace this node's log. Stores the snapshot's origin at once, because the
      * process may end before the log is replaced. The node then replaces the log during its next start. At that time, it cannot ask a
-     * leader for the origin.
+     * leader for the origin. Repeats a failed write.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -231,6 +247,8 @@ public final class LogOrigin {
         final Origin noted = mark.origin();
         if (!isCommitted && !noted.equals(leaders) && (noted.isKnown() || leaders.isKnown())) {
             note(leaders, true);
+        } else if (failure != null) {
+            note(noted, mark.isAwaited());
         }
         isDiscarded = false;
     }
@@ -272,12 +290,32 @@ public final class LogOrigin {
             discardAwaited();
         }
         final OriginMark newMark = new OriginMark(committed, isAwaited);
-        unstoredCount.incrementAndGet();
-        writer.execute(() -> {
-            keeper.accept(newMark);
-            unstoredCount.decrementAndGet();
-        });
+        final boolean isOtherLog = mark.origin().isKnown() && mark.origin().number() != committed.number();
+        writingCount.incrementAndGet();
+        writer.execute(() -> write(newMark, isOtherLog));
         mark = newMark;
+    }
+
+    /**
+     * Writes the file. A full disk, or too many open files, normally does not stop the node: an awaited snapshot is then refused, and a
+     * committed origin is also in the log or known to a leader. But the node stops if the file may contradict a committed origin. After a
+     * compaction and a restart, it would take the origin in the file for its own.
+     */
+    private void write(final OriginMark newMark, final boolean isOtherLog) {
+        mayNameOtherLog |= isOtherLog;
+        try {
+            keeper.accept(newMark);
+            mayNameOtherLog = false;
+            failure = null;
+        } catch (final StorageException e) {
+            final Throwable cause = e.getCause();
+            final boolean isTemporary = cause instanceof DiskFullException || cause instanceof FileSystemException;
+            if (!isTemporary || (mayNameOtherLog && !newMark.isAwaited())) {
+                throw e;
+            }
+            failure = (IOException) cause;
+        }
+        writingCount.decrementAndGet();
     }
 
     private void discardAwaited() {

@@ -64,11 +64,11 @@ public record OriginMark(Origin origin, boolean isAwaited) {
     }
 
     /**
-     * Returns the mark in a file. If the file is damaged, returns a mark without an origin.
+     * Returns the mark in a file. If the file is damaged or missing, returns a mark without an origin.
      *
      * @throws IOException if the file cannot be opened; its content is then unknown
      */
-    private static OriginMark find(final Disk disk, final Path path, final StorageIdentity identity)
+    static OriginMark find(final Disk disk, final Path path, final StorageIdentity identity)
             throws IOException {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();

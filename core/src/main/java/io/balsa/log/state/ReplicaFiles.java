@@ -1,11 +1,9 @@
 package io.balsa.log.state;
 
 import io.balsa.disk.Disk;
-import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,18 +101,19 @@ public final class ReplicaFiles implements ReplicaState, AutoCloseable {
 
     @Override
     public OriginMark readOrigin() {
-        return OriginMark.read(disk, directory, identity);
+        try {
+            return OriginMark.find(disk, OriginMark.pathIn(directory), identity);
+        } catch (final IOException e) {
+            throw StorageException.of("the origin of the log cannot be read", OriginMark.pathIn(directory), e);
+        }
     }
 
     @Override
     public void writeOrigin(final OriginMark mark) {
         try {
             OriginMark.write(disk, directory, identity, mark);
-        } catch (final DiskFullException | FileSystemException e) {
-            // The disk is full or too many files are open. Ignore the failed write: the origin is also in the log, or a
-            // leader sends it again.
         } catch (final IOException e) {
-            throw StorageException.of("data directory cannot be used", directory, e);
+            throw StorageException.of("the origin of the log cannot be written", OriginMark.pathIn(directory), e);
         }
     }
 

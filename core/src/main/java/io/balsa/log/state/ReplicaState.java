@@ -46,7 +46,7 @@ public interface ReplicaState {
     /** Reads the stored origin of the log. Damage counts as no origin. */
     OriginMark readOrigin();
 
-    /** Durably stores the origin, if there is room for it. */
+    /** Durably stores the origin. After a failure, the old or the new mark is stored. */
     void writeOrigin(OriginMark mark);
 
     /** Reads the highest index that each other member has reported, by node id. Damaged records are left out and reported. */

@@ -78,12 +78,12 @@ final class RaftStorage {
     }
 
     /**
-     * Makes the log's origin (its random id) final when the entry that contains it is committed. Returns whether the origin is
-     * durable. Until then, the node must not apply later entries and answer their clients.
+     * Makes the log's origin (its random id) final when the entry that contains it is committed. Returns whether its write has
+     * ended. Until then, the node must not apply later entries and answer their clients.
      */
     boolean noteCommit(final long commitIndex) {
         origin.onCommit(commitIndex);
-        return origin.isStored();
+        return !origin.isWriting();
     }
 
     /** See {@link io.balsa.consensus.RaftOutput#onLossMark}. */

@@ -2,6 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
+import io.balsa.log.directory.LogOrigin;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotReceiver;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -66,6 +66,7 @@ final class SnapshotTransfer implements Agent {
     private final boolean prefersFollowers;
     private final boolean isWitness;
     private final SnapshotStore store;
+    private final LogOrigin origin;
     private final NanoClock clock;
     private final SnapshotRing in;
     private final SnapshotRing out;
@@ -79,7 +80,6 @@ final class SnapshotTransfer implements Agent {
     private final int answerTicks;
     private final PartRequests requests;
     private final AtomicBoolean lacksRoom = new AtomicBoolean();
-    private BooleanSupplier isOriginStored = () -> true;
     private long tickNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
@@ -112,6 +112,7 @@ final class SnapshotTransfer implements Agent {
             final Supplier<int[]> nodeIds,
             final NanoClock clock,
             final SnapshotStore store,
+            final LogOrigin origin,
             final SnapshotRing in,
             final SnapshotRing out,
             final Runnable wakeup) {
@@ -122,6 +123,7 @@ final class SnapshotTransfer implements Agent {
         isWitness = policy.isWitness();
         requests = new PartRequests(isWitness ? 1 : CREDIT, STALL_FACTOR * answerTicks);
         this.store = store;
+        this.origin = origin;
         this.clock = clock;
         this.in = in;
         this.out = out;
@@ -129,11 +131,6 @@ final class SnapshotTransfer implements Agent {
         sender = new SnapshotSender(store, TICK_NS);
         receiver = new SnapshotReceiver(store);
         tickNs = clock.nanoTime();
-    }
-
-    /** Makes each offer wait until its origin is durable. After a crash, the node could otherwise not tell whose snapshot it has. */
-    void receiveOnlyIf(final BooleanSupplier isStored) {
-        isOriginStored = isStored;
     }
 
     @Override
@@ -199,11 +196,18 @@ final class SnapshotTransfer implements Agent {
             final int length) {
         switch (kind) {
             case RECEIVE -> {
-                if (!isOriginStored.getAsBoolean()) {
+                // The origin must be durable first. After a crash, the node could otherwise join this snapshot with a
+                // different log.
+                if (origin.isWriting()) {
                     return false;
                 }
-                receiver.offeredAt(count);
-                onOffer(from, id, number);
+                final IOException failure = origin.failure();
+                if (failure == null) {
+                    receiver.offeredAt(count);
+                    onOffer(from, id, number);
+                } else {
+                    fail(id, failure);
+                }
             }
             case PULL -> {
                 if (!isServed(from, id, (int) number, count)) {

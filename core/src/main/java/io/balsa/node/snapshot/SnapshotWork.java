@@ -51,7 +51,7 @@ public final class SnapshotWork {
         final ApplyAgent apply = replica.apply();
         final Runnable wakeConsensus = channel.wakeConsensus;
         writer = new SnapshotAgent(store, wakeConsensus);
-        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, channel.in, channel.out, wakeConsensus);
+        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, origin, channel.in, channel.out, wakeConsensus);
         final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
         idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
         exchange = new SnapshotExchange(replica.raft(), store, channel.in, channel.out, idleStrategy::wake);
@@ -62,7 +62,6 @@ public final class SnapshotWork {
             store.hideAfter(stateIndex.getAsLong());
             replica.log().inOrder(store::deleteHidden);
         });
-        transfer.receiveOnlyIf(origin::isStored);
         final SnapshotSpace space =
                 new SnapshotSpace(store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
         if (policy.everyEntries() > 0) {

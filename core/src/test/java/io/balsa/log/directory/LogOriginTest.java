@@ -1,6 +1,7 @@
 package io.balsa.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
@@ -27,6 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 class LogOriginTest {
     private static final Path ROOT = Path.of("/data");
     private static final long NUMBER = 0xfeed;
+
+    private final AtomicBoolean isRefused = new AtomicBoolean();
+    private final Disk watched = WatchedDisk.of((operation, file) -> {
+        if (isRefused.get() && file.path().endsWith("origin")) {
+            throw new FileSystemException(file.path().toString(), null, "Too many open files");
+        }
+    });
 
     private SimDisk disk = new SimDisk();
 
@@ -259,12 +267,6 @@ class LogOriginTest {
     /** If a process briefly has too many open files, it must not stop because of a file that it can work without. */
     @Test
     void shouldContinueWithoutTheFileWhenItCannotBeOpened(@TempDir final Path folder) {
-        final AtomicBoolean isRefused = new AtomicBoolean();
-        final Disk watched = WatchedDisk.of((operation, file) -> {
-            if (isRefused.get() && file.path().endsWith("origin")) {
-                throw new FileSystemException(file.path().toString(), null, "Too many open files");
-            }
-        });
         try (DataDirectory directory = DataDirectory.open(watched, folder, 7, 1, 5, LogFixture.CONFIG);
                 SegmentedLog log = directory.openLog()) {
             final LogOrigin origin = directory.openOrigin(log, () -> NUMBER);
@@ -275,6 +277,34 @@ class LogOriginTest {
 
             assertThat(origin.isCommitted()).isTrue();
             isRefused.set(false);
+            origin.onSnapshotAwaited(origin.get());
+            assertThat(directory.state().readOrigin()).isEqualTo(new OriginMark(origin.get(), false));
+        }
+    }
+
+    @Test
+    void shouldStopWhenTheFileKeepsTheOriginOfAnotherLog(@TempDir final Path folder) {
+        try (DataDirectory directory = DataDirectory.open(watched, folder, 7, 1, 5, LogFixture.CONFIG);
+                SegmentedLog log = directory.openLog()) {
+            final LogOrigin origin = directory.openOrigin(log, () -> NUMBER);
+            begin(origin, log, 3);
+            origin.onSnapshotAwaited(new Origin(0xbeef, 7, 2));
+            isRefused.set(true);
+            origin.onSnapshotAwaited(origin.get());
+
+            assertThatThrownBy(() -> origin.onCommit(1)).hasMessageContaining("origin of the log cannot be written");
+        }
+    }
+
+    /** The file may say that the newest snapshot belongs to another log. */
+    @Test
+    void shouldNotStartWhenTheFileCannotBeOpened(@TempDir final Path folder) {
+        try (DataDirectory directory = DataDirectory.open(watched, folder, 7, 1, 5, LogFixture.CONFIG);
+                SegmentedLog log = directory.openLog()) {
+            isRefused.set(true);
+
+            assertThatThrownBy(() -> directory.openOrigin(log, () -> NUMBER))
+                    .hasMessageContaining("origin of the log cannot be read");
         }
     }
 

@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.LogFixture;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.Origin;
+import io.balsa.log.state.OriginMark;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
@@ -17,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,6 +42,7 @@ class SnapshotTransferTest {
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int MOST_STEPS = 20_000;
+    private static final Origin LEADERS = new Origin(0xbeef, 7, 2);
 
     private final List<Peer> peers = new ArrayList<>();
     private final List<String> served = new ArrayList<>();
@@ -55,6 +61,10 @@ class SnapshotTransferTest {
     private final class Peer {
         private final int id;
         private final SimDisk disk = new SimDisk();
+        private final SimDisk logDisk = new SimDisk();
+        private final DataDirectory directory =
+                DataDirectory.open(logDisk, Path.of("/data"), 7, 1, 1, LogFixture.CONFIG);
+        private final LogOrigin origin;
         private final SnapshotStore store;
         private final SnapshotRing in = new SnapshotRing(CHUNK);
         private final SnapshotRing out = new SnapshotRing(CHUNK);
@@ -63,6 +73,9 @@ class SnapshotTransferTest {
 
         private Peer(final int id, final boolean prefersFollowers) {
             this.id = id;
+            try (SegmentedLog log = directory.openLog()) {
+                origin = directory.openOrigin(log, () -> 0);
+            }
             store = SnapshotStore.open(
                     disk,
                     Path.of("/data"),
@@ -72,7 +85,7 @@ class SnapshotTransferTest {
             final SnapshotPolicy policy =
                     new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0, false);
             final int[] nodeIds = IntStream.rangeClosed(1, 3 + unstartedCount).toArray();
-            transfer = new SnapshotTransfer(policy, () -> nodeIds, () -> nowNs, store, in, out, () -> {});
+            transfer = new SnapshotTransfer(policy, () -> nodeIds, () -> nowNs, store, origin, in, out, () -> {});
         }
 
         private SnapshotId take(final long index) throws IOException {
@@ -140,16 +153,37 @@ class SnapshotTransferTest {
 
     @Test
     void shouldNotReceiveBeforeTheOriginIsDurable() throws IOException {
-        final AtomicBoolean isStored = new AtomicBoolean();
-        peer(3).transfer.receiveOnlyIf(isStored::get);
+        final List<Runnable> writes = new ArrayList<>();
+        peer(3).origin.writeWith(writes::add);
+        peer(3).origin.onSnapshotAwaited(LEADERS);
         peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
 
         peer(3).work();
         assertThat(peer(1).in.isEmpty()).as("no request for parts").isTrue();
 
-        isStored.set(true);
+        writes.forEach(Runnable::run);
         peer(3).work();
         assertThat(peer(1).in.isEmpty()).isFalse();
+    }
+
+    @Test
+    void shouldFailEachOfferUntilTheOriginCanBeWritten() throws IOException {
+        final SnapshotId offered = peer(1).take(100);
+        peer(3).logDisk.lose(OriginMark.pathIn(Path.of("/data")));
+        peer(3).logDisk.leaveRoom(0);
+        for (int offer = 0; offer < 2; offer++) {
+            peer(3).origin.onSnapshotAwaited(LEADERS);
+            assertThat(offerAndRun(offered)).containsExactly("FAILED 100");
+            assertThat(peer(3).transfer.takeLackOfRoom()).isTrue();
+            peer(3).ends.clear();
+        }
+        assertThat(served).isEmpty();
+
+        peer(3).logDisk.leaveRoom(1 << 20);
+        peer(3).origin.onSnapshotAwaited(LEADERS);
+
+        assertThat(offerAndRun(offered)).containsExactly("RECEIVED 100");
+        assertThat(peer(3).directory.state().readOrigin()).isEqualTo(new OriginMark(LEADERS, true));
     }
 
     @Test
