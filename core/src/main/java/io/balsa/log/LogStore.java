@@ -93,6 +93,12 @@ public interface LogStore extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether the disk has no room for this many bytes of frames. A log that is only busy is not full. Appender only. */
+    default boolean isFull(final int bytes) {
+        // Ask in this order, because another thread may complete the next file between the two calls.
+        return !isBusy(bytes) && !canTake(bytes);
+    }
+
     /** Returns why {@link #canTake} last reported no room. Appender only. */
     default String whyNoRoom() {
         return "";

@@ -68,8 +68,7 @@ public record OriginMark(Origin origin, boolean isAwaited) {
      *
      * @throws IOException if the file cannot be opened; its content is then unknown
      */
-    static OriginMark find(final Disk disk, final Path path, final StorageIdentity identity)
-            throws IOException {
+    static OriginMark find(final Disk disk, final Path path, final StorageIdentity identity) throws IOException {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -60,17 +60,17 @@ final class OriginSearch {
 
     private void askAll() {
         final Membership members = raft.membership();
-        boolean isKnownToNobody = mayBegin;
+        boolean needsNewOrigin = mayBegin;
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int memberId = members.memberAt(slot);
             if (memberId != nodeId) {
                 if (isFoundAt(memberId)) {
                     return;
                 }
-                isKnownToNobody &= raft.origins().knowsNoOrigin(memberId);
+                needsNewOrigin &= raft.origins().knowsNoOrigin(memberId);
             }
         }
-        if (isKnownToNobody && log.canTake(EntryFrame.alignedLength(TermStart.LENGTH))) {
+        if (needsNewOrigin && log.canTake(EntryFrame.alignedLength(TermStart.LENGTH))) {
             begin();
         }
     }

@@ -124,9 +124,11 @@ class QueuedLogTest {
 
         run.disk.leaveRoom(0);
         assertThat(run.log.isBusy(4 * bytes)).isTrue();
+        assertThat(run.log.isFull(4 * bytes)).isFalse();
         run.sync.doWork();
         assertThat(run.log.isBusy(4 * bytes)).isFalse();
         assertThat(run.log.canTake(4 * bytes)).isFalse();
+        assertThat(run.log.isFull(4 * bytes)).isTrue();
     }
 
     private static View read(final SimDisk disk) {

@@ -90,9 +90,9 @@ final class AppendMessages {
         // disk with them. One message can contain several empty entries.
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
-        if (takenCount < entryCount && !log.isBusy(entries.length())) {
+        if (takenCount < entryCount && log.isFull(entries.length())) {
             // The log has no room for the new entries. Ignore them, as if the message were lost. The leader sends them
-            // again, and there may be space by then. A log that only waits for its sync thread is not full.
+            // again, and there may be space by then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
         }
         if (entryCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm, takenCount)) {

@@ -24,6 +24,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the consensus duty cycle.
  */
 public final class LeaderClock {
+    /** The state of the clock in this duty cycle. */
+    private enum Time {
+        UNSET,
+        /** A timer has expired, but the log has no room for the time entry. */
+        BLOCKED,
+        /** The last time entry is reused. It was written for a command that is still waiting for log space. */
+        KEPT,
+        /** The clock is set for all commands of this duty cycle. */
+        SET
+    }
+
     private static final int PAYLOAD_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TimeEntryEncoder.BLOCK_LENGTH;
     private static final int FRAME_BYTES = EntryFrame.alignedLength(PAYLOAD_LENGTH);
 
@@ -42,12 +53,7 @@ public final class LeaderClock {
     private final TimeEntryEncoder entry =
             new TimeEntryEncoder().wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder());
 
-    /** Whether the clock was set for the commands of this duty cycle. */
-    private boolean isSet;
-    /** Whether this duty cycle reuses the last time entry. That entry was written for a command that is still waiting for log space. */
-    private boolean isKept;
-    /** Whether a timer has expired, but the log has no room for the time entry. */
-    private boolean isBlocked;
+    private Time time = Time.UNSET;
     /** Whether a command has arrived in this duty cycle after the clock was set. */
     private boolean isFollowed;
     /**
@@ -88,10 +94,9 @@ public final class LeaderClock {
     public int startCycle() {
         // If the log still ends with a time entry that was written for a command, that command is waiting for log
         // space. Reuse this time entry: a new one at each attempt could take the space that the command needs.
-        isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
-        isSet = false;
+        final boolean isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
+        time = isKept ? Time.KEPT : Time.UNSET;
         isFollowed = false;
-        isBlocked = false;
         if (!isUsed || isKept || !raft.isLeader() || apply.isAwaitingRestore()) {
             return 0;
         }
@@ -101,20 +106,23 @@ public final class LeaderClock {
         final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
         if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
             final long nowMs = nowMs();
-            isSet = nowMs >= expiryMs && write(nowMs);
-            isBlocked = nowMs >= expiryMs && !isSet && !log.canTake(FRAME_BYTES) && !log.isBusy(FRAME_BYTES);
+            if (nowMs >= expiryMs && !tryWrite(nowMs) && log.isFull(FRAME_BYTES)) {
+                time = Time.BLOCKED;
+            }
         } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
             // The cluster works, but this node is still busy with timers. Without further time entries, the state
             // machine would take this period for an outage.
             final long nowMs = nowMs();
-            isSet = nowMs >= writtenMs + stepMs && write(nowMs);
+            if (nowMs >= writtenMs + stepMs) {
+                tryWrite(nowMs);
+            }
         }
-        return isSet ? 1 : 0;
+        return time == Time.SET ? 1 : 0;
     }
 
     /** Returns whether a timer has expired, but the log has no room for the time entry. */
     public boolean isBlocked() {
-        return isBlocked;
+        return time == Time.BLOCKED;
     }
 
     /**
@@ -136,15 +144,19 @@ public final class LeaderClock {
         }
         // Only the command that has waited for space uses the time entry of an earlier cycle. The commands after it may
         // have arrived much later, so they get a new time entry.
-        if (isKept && writtenIndex == raft.lastIndex()) {
+        if (time == Time.KEPT && writtenIndex == raft.lastIndex()) {
             isFollowed = true;
             return true;
         }
-        if (!isSet) {
+        if (time != Time.SET) {
             final long nowMs = nowMs();
-            isSet = (writtenTerm == raft.term() && nowMs < writtenMs + stepMs) || write(nowMs);
+            if (writtenTerm == raft.term() && nowMs < writtenMs + stepMs) {
+                time = Time.SET;
+            } else {
+                tryWrite(nowMs);
+            }
         }
-        isFollowed = isSet;
+        isFollowed = time == Time.SET;
         return true;
     }
 
@@ -153,14 +165,16 @@ public final class LeaderClock {
      * not reuse that entry.
      */
     void onRefused() {
-        isKept = false;
+        if (time == Time.KEPT) {
+            time = Time.UNSET;
+        }
     }
 
     private long nowMs() {
         return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, apply.timeMs()));
     }
 
-    private boolean write(final long timeMs) {
+    private boolean tryWrite(final long timeMs) {
         if (apply.commandVersion() < timedSince || !isEntryKnownToMembers() || !log.canTake(FRAME_BYTES)) {
             return false;
         }
@@ -168,6 +182,7 @@ public final class LeaderClock {
         if (index < 0) {
             return false;
         }
+        time = Time.SET;
         writtenMs = timeMs;
         writtenIndex = index;
         writtenTerm = raft.term();
