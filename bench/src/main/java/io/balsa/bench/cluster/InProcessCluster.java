@@ -1,8 +1,8 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.bench.machine.LocalMachine;
-import io.balsa.bench.machine.NodeFolder;
 import io.balsa.client.ClientConfig;
+import io.balsa.compare.platform.ScratchFolder;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.ClusterException;
@@ -30,7 +30,7 @@ public final class InProcessCluster implements BenchCluster {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-    private final NodeFolder folder;
+    private final ScratchFolder folder;
     private final NodeProfile profile;
     private final long clusterId;
     private final List<Member> members;
@@ -39,7 +39,7 @@ public final class InProcessCluster implements BenchCluster {
     private boolean closed;
 
     private InProcessCluster(
-            final NodeFolder folder,
+            final ScratchFolder folder,
             final NodeProfile profile,
             final long clusterId,
             final List<Member> members,
@@ -66,7 +66,7 @@ public final class InProcessCluster implements BenchCluster {
             members.add(new Member(i + 1, HOST, LocalMachine.takePort(), LocalMachine.takePort()));
         }
         return new InProcessCluster(
-                NodeFolder.create(place),
+                ScratchFolder.create(place),
                 profile,
                 ProcessHandle.current().pid(),
                 members,

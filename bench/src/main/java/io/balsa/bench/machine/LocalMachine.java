@@ -3,6 +3,7 @@ package io.balsa.bench.machine;
 import io.balsa.bench.probe.ProcessMeter;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.FreePorts;
+import io.balsa.compare.platform.ScratchFolder;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,7 @@ public final class LocalMachine implements Machine {
 
     private static final long KILL_SECONDS = 10;
 
-    private final NodeFolder folder;
+    private final ScratchFolder folder;
     private final String address;
     private final Map<Long, ProcessHandle> processes = new HashMap<>();
     private final Map<Path, Path> installed = new HashMap<>();
@@ -48,7 +49,7 @@ public final class LocalMachine implements Machine {
 
     LocalMachine(final Path place, final String address) throws IOException {
         this.address = address;
-        folder = NodeFolder.create(place);
+        folder = ScratchFolder.create(place);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.balsa.bench.peers;
 
-import io.balsa.bench.machine.NodeFolder;
 import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.platform.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +14,8 @@ final class PeerFolders implements AutoCloseable {
     /** On Linux, files in this directory are in memory. */
     private static final Path MEMORY = Path.of("/dev/shm");
 
-    private final NodeFolder data;
-    private final NodeFolder buffers;
+    private final ScratchFolder data;
+    private final ScratchFolder buffers;
 
     /**
      * Creates a folder for the data and a folder for buffers. The second folder is in memory, if possible.
@@ -24,8 +24,8 @@ final class PeerFolders implements AutoCloseable {
      * @throws IOException if a folder cannot be created
      */
     PeerFolders(final Path place) throws IOException {
-        data = NodeFolder.create(place);
-        buffers = NodeFolder.create(Files.isWritable(MEMORY) ? MEMORY : place);
+        data = ScratchFolder.create(place);
+        buffers = ScratchFolder.create(Files.isWritable(MEMORY) ? MEMORY : place);
     }
 
     /** Returns the folder on the measured disk. */

@@ -3,12 +3,12 @@ package io.balsa.compare.comparison;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.platform.ScratchFolder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +65,9 @@ public record Suite(Path home, Path jar, Environment environment) {
     }
 
     private static Path copyOf(final Path jar, final Path arms) throws IOException {
-        final Path copy = Files.createTempFile(Files.createDirectories(arms), "here-", ".jar");
+        final Path copy = ScratchFolder.untilExit(Files.createDirectories(arms)).resolve("here.jar");
         copy.toFile().deleteOnExit();
-        return Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING);
+        return Files.copy(jar, copy);
     }
 
     /** Returns the arm that is built from this work tree. */

@@ -2,9 +2,10 @@ package io.balsa.compare.platform;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,40 +14,60 @@ import org.jspecify.annotations.Nullable;
  * <p>A process id in a file would not be enough: if containers or machines share the folder, each has its own process ids.
  */
 public final class ProcessLock implements AutoCloseable {
+    /**
+     * The files that this process has open. It must not open one of them again: closing any descriptor of a file releases the process's
+     * lock. This map also keeps the garbage collector from closing a channel.
+     */
+    private static final Map<Path, ProcessLock> OPEN = new HashMap<>();
+
+    private final Path file;
     private final FileChannel channel;
 
-    private ProcessLock(final FileChannel channel) {
-        this.channel = channel;
+    private ProcessLock(final Path file) throws IOException {
+        this.file = file;
+        channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** Takes the lock. Returns {@code null} if another process, or another part of this process, holds it. */
     public static @Nullable ProcessLock tryTake(final Path file) throws IOException {
-        final FileChannel channel = open(file);
-        try {
-            if (channel.tryLock() != null) {
-                return new ProcessLock(channel);
-            }
-        } catch (final OverlappingFileLockException e) {
-            channel.close();
-            return null;
-        }
-        channel.close();
-        return null;
+        return acquire(file, false);
     }
 
     /** Takes the lock. Waits if another process holds it. */
     public static ProcessLock take(final Path file) throws IOException {
-        final FileChannel channel = open(file);
-        channel.lock();
-        return new ProcessLock(channel);
+        final ProcessLock lock = acquire(file, true);
+        if (lock == null) {
+            throw new IOException("this process already holds the lock: file=" + file);
+        }
+        return lock;
     }
 
-    private static FileChannel open(final Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    private static @Nullable ProcessLock acquire(final Path file, final boolean waits) throws IOException {
+        final Path real = file.resolveSibling("").toRealPath().resolve(file.getFileName());
+        final ProcessLock lock;
+        synchronized (OPEN) {
+            if (OPEN.containsKey(real)) {
+                return null;
+            }
+            lock = new ProcessLock(real);
+            OPEN.put(real, lock);
+        }
+        boolean isTaken = false;
+        try {
+            isTaken = (waits ? lock.channel.lock() : lock.channel.tryLock()) != null;
+            return isTaken ? lock : null;
+        } finally {
+            if (!isTaken) {
+                lock.close();
+            }
+        }
     }
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        synchronized (OPEN) {
+            OPEN.remove(file, this);
+            channel.close();
+        }
     }
 }

@@ -1,8 +1,5 @@
-package io.balsa.bench.machine;
+package io.balsa.compare.platform;
 
-import io.balsa.compare.platform.FileTree;
-import io.balsa.compare.platform.ProcessLock;
-import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A temporary directory for the nodes' data, on the disk to measure.
+ * A temporary directory of a run, such as for the data of its nodes, or for its copy of a jar.
  *
  * <pre>
  *   .nodes-N/       the data
@@ -20,7 +17,7 @@ import java.util.stream.Stream;
  * <p>A run that is killed leaves the folder and its lock file behind. The next run in the same place deletes every folder whose lock is
  * free.
  */
-public final class NodeFolder implements AutoCloseable {
+public final class ScratchFolder implements AutoCloseable {
     private static final String PREFIX = ".nodes-";
     private static final String LOCK = ".lock";
 
@@ -28,7 +25,7 @@ public final class NodeFolder implements AutoCloseable {
     private final Path lockFile;
     private final ProcessLock lock;
 
-    private NodeFolder(final Path lockFile, final ProcessLock lock) {
+    private ScratchFolder(final Path lockFile, final ProcessLock lock) {
         path = folderOf(lockFile);
         this.lockFile = lockFile;
         this.lock = lock;
@@ -40,7 +37,7 @@ public final class NodeFolder implements AutoCloseable {
      * @param place the parent directory
      * @throws IOException if the folder cannot be created
      */
-    public static NodeFolder create(final Path place) throws IOException {
+    public static ScratchFolder create(final Path place) throws IOException {
         removeLeftovers(place);
         // Take the lock before creating the folder. Another run deletes every folder whose lock is free.
         while (true) {
@@ -48,11 +45,20 @@ public final class NodeFolder implements AutoCloseable {
                     Files.createTempFile(place, PREFIX, LOCK).toAbsolutePath().normalize();
             final ProcessLock lock = ProcessLock.tryTake(file);
             if (lock != null) {
-                final NodeFolder folder = new NodeFolder(file, lock);
-                OwnerOnly.createDirectories(folder.path);
+                final ScratchFolder folder = new ScratchFolder(file, lock);
+                // Only the owner can read a temporary directory. This one may hold private keys.
+                Files.move(Files.createTempDirectory(place, PREFIX), folder.path);
                 return folder;
             }
         }
+    }
+
+    /** Creates a folder that lasts until this process ends. The caller marks each of its files with {@code deleteOnExit}. */
+    public static Path untilExit(final Path place) throws IOException {
+        final ScratchFolder folder = create(place);
+        folder.lockFile.toFile().deleteOnExit();
+        folder.path.toFile().deleteOnExit();
+        return folder.path;
     }
 
     private static void removeLeftovers(final Path place) throws IOException {
@@ -60,12 +66,13 @@ public final class NodeFolder implements AutoCloseable {
         try (Stream<Path> entries = Files.list(place)) {
             lockFiles = entries.filter(entry -> entry.getFileName().toString().startsWith(PREFIX)
                             && entry.getFileName().toString().endsWith(LOCK))
+                    .filter(Files::isWritable) // Other users may share the place.
                     .toList();
         }
         for (final Path file : lockFiles) {
             final ProcessLock lock = ProcessLock.tryTake(file);
             if (lock != null) {
-                new NodeFolder(file, lock).close();
+                new ScratchFolder(file, lock).close();
             }
         }
     }
