@@ -56,7 +56,8 @@ final class SshHosts implements AutoCloseable {
         for (int host = 1; host <= count; host++) {
             Files.createDirectory(home(host));
             run(
-                    "cp key key.pub \"$1\" \"$2\"; cp \"${1%/*}\"/../lib/openssh/sshd-* \"$2\" || true",
+                    "cp key key.pub \"$1\" \"$2\"; for part in \"${1%/*}\"/../lib/openssh/sshd-*;"
+                            + " do [ ! -e \"$part\" ] || cp \"$part\" \"$2\"; done",
                     sshd.get().toString(), "h" + host);
             hold(shell(
                     "cd h" + host + "; exec " + ISOLATED + " --monotonic " + host * 1_000 + " bash -ec \"$1\"", BOOT));

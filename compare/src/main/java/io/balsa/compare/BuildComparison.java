@@ -214,9 +214,8 @@ public final class BuildComparison {
     private <T> T with(final Build then, final Build now, final List<String> wanted, final Work<T> work)
             throws IOException, InterruptedException {
         final Path scratch = Files.createTempDirectory(place.folder(), "run-");
-        final Path helpers = scratch.resolve("helpers.jar");
         try {
-            ForkHelpers.write(helpers);
+            final Path helpers = ForkHelpers.jar();
             FileTree.deleteOnExit(scratch);
             final Environment environment = EnvironmentReader.read(root, place.folder(), List.of());
             final Arm armA = oldJvm.applyTo(then.arm("A", jvmArguments));
@@ -232,7 +231,6 @@ public final class BuildComparison {
             }
             return work.on(new Pair(new Suite(place.folder(), helpers, environment), armA, armB, benchmarks, remarks));
         } finally {
-            Files.deleteIfExists(helpers);
             Files.deleteIfExists(scratch);
         }
     }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the command line of a fork.
@@ -25,7 +24,6 @@ final class ForkCommand {
     private final Path ownJar;
     private final Path scratch;
     private final Map<List<Path>, ArmListing> listed = new HashMap<>();
-    private @Nullable Path helpers;
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -81,13 +79,7 @@ final class ForkCommand {
     }
 
     private String classPath(final Arm arm) throws IOException {
-        if (helpers == null) {
-            final Path jar = Files.createTempFile("versus-helpers-", ".jar");
-            jar.toFile().deleteOnExit();
-            ForkHelpers.write(jar);
-            helpers = jar;
-        }
-        return helpers + File.pathSeparator + arm.jar() + File.pathSeparator + ownJar;
+        return ForkHelpers.jar() + File.pathSeparator + arm.jar() + File.pathSeparator + ownJar;
     }
 
     /**

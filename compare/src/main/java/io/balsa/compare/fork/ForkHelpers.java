@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The classes that a fork needs in addition to the measured build. These classes use no library except JMH, so a benchmark sees only the
@@ -26,10 +27,23 @@ public final class ForkHelpers {
             ThreadCounts.class,
             TurnProfiler.class);
 
+    private static @Nullable Path written;
+
     private ForkHelpers() {}
 
-    /** Writes the helper classes to a jar. */
-    public static void write(final Path jar) throws IOException {
+    /** Returns a jar with the helper classes. It is deleted when this process ends. */
+    public static synchronized Path jar() throws IOException {
+        // A Maven daemon can outlive its temporary files.
+        if (written == null || Files.notExists(written)) {
+            final Path jar = Files.createTempFile("versus-helpers-", ".jar");
+            jar.toFile().deleteOnExit();
+            write(jar);
+            written = jar;
+        }
+        return written;
+    }
+
+    private static void write(final Path jar) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             for (final Class<?> type : CLASSES) {
                 write(type, out);

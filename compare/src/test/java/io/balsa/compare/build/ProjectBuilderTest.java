@@ -63,8 +63,7 @@ class ProjectBuilderTest {
 
     @Test
     void shouldKeepTheJarOfAnyBuildCommand() throws Exception {
-        final Path jar = folder.resolve("made.jar");
-        ForkHelpers.write(jar);
+        final Path jar = ForkHelpers.jar();
         final List<String> command = List.of("cp", jar.toString(), "b.jar");
         final Workplace place = Workplace.at(folder);
 
