@@ -4,6 +4,7 @@ import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.BaselineBuilds;
 import io.balsa.bench.compare.BenchmarkEdits;
 import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -72,6 +73,10 @@ final class BaselineRun {
                                 BenchSetting.COMPARE_BENCHMARKS,
                                 String.join(";", new WantedBenchmarks(command).of(profile.settings())));
         this.resumes = resumes;
+        if (this.baseline != null && !Workloads.isBuiltIn(settings) && !LoadComparison.isWanted(settings)) {
+            throw new ParameterException(
+                    command, "--baseline: no load to compare; set turns.loads in the profile, such as closed-256");
+        }
     }
 
     private @Nullable String name(final String option, final @Nullable String given) {
@@ -86,6 +91,11 @@ final class BaselineRun {
         return given;
     }
 
+    /** Returns whether there is a baseline to save or to compare with. */
+    boolean isWanted() {
+        return save != null || baseline != null;
+    }
+
     /**
      * Prepares the comparison. If the baseline cannot be used, this method fails at once, so that the run does not first
      * measure for minutes.
@@ -94,7 +104,7 @@ final class BaselineRun {
      * @return the task to execute at the end of the run; the task returns an exit code
      */
     Callable<Integer> prepare(final Path dataPlace) throws IOException, InterruptedException {
-        if (save == null && baseline == null) {
+        if (!isWanted()) {
             return () -> 0;
         }
         if (!Workloads.isBuiltIn(settings)) {
@@ -144,11 +154,12 @@ final class BaselineRun {
                         earlier,
                         suite.here("B"),
                         BenchmarkEdits.remarks(earlier, suite.here("B"), suite.jar(), plan.benchmarks()));
-        final int code = ComparisonOutcome.worse(
-                ComparisonOutcome.conclude(home, found),
-                ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes));
+        final int time = ComparisonOutcome.conclude(home, found);
+        final int load = ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes);
+        // The first verdict has scrolled out of the terminal by now.
+        System.out.println("against baseline " + baseline + ": " + ComparisonOutcome.words(time, load, settings));
         return ComparisonOutcome.worse(
-                code,
+                ComparisonOutcome.worse(time, load),
                 save(
                         suite,
                         builds,

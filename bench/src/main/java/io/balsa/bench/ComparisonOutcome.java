@@ -2,6 +2,7 @@ package io.balsa.bench;
 
 import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
+import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.compare.HistoryView;
 import io.balsa.compare.SideBySide;
@@ -99,6 +100,21 @@ final class ComparisonOutcome {
     /** Returns the more serious exit code: a regression is the most serious, then an invalid measurement, then an inconclusive result. */
     static int worse(final int one, final int other) {
         return RANKS.indexOf(one) > RANKS.indexOf(other) ? one : other;
+    }
+
+    /** Returns the words for an exit code, in the last line of a command with several checks. */
+    static String word(final int code) {
+        return switch (code) {
+            case 0 -> "passed";
+            case Main.EXIT_REGRESSION -> "REGRESSED";
+            case Main.EXIT_UNDECIDED -> "cannot tell";
+            default -> "INVALID";
+        };
+    }
+
+    /** Returns the verdicts on the benchmarks and, if the settings name a load, on the clusters. */
+    static String words(final int time, final int load, final BenchSettings settings) {
+        return "time " + word(time) + (LoadComparison.isWanted(settings) ? ", load " + word(load) : "");
     }
 
     /** Returns the exit code of a comparison. The most serious finding decides. */

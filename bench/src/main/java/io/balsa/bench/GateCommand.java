@@ -77,11 +77,10 @@ final class GateCommand implements Callable<Integer> {
         System.out.println("3 of 4: " + ArmBuilder.HERE + " against " + base);
         final int time = time(home, settings);
         System.out.println("4 of 4: clusters under load");
-        final boolean hasLoads = LoadComparison.isWanted(settings);
-        final int load = hasLoads ? load(home, profile) : 0;
-        System.out.println(
-                "gate: counters " + (counters == Main.EXIT_REGRESSION ? "CHANGED" : word(counters)) + ", allocation "
-                        + word(allocation) + ", time " + word(time) + (hasLoads ? ", load " + word(load) : ""));
+        final int load = LoadComparison.isWanted(settings) ? load(home, profile) : 0;
+        System.out.println("gate: counters "
+                + (counters == Main.EXIT_REGRESSION ? "CHANGED" : ComparisonOutcome.word(counters)) + ", allocation "
+                + ComparisonOutcome.word(allocation) + ", " + ComparisonOutcome.words(time, load, settings));
         return IntStream.of(counters, allocation, time, load).reduce(0, ComparisonOutcome::worse);
     }
 
@@ -130,14 +129,5 @@ final class GateCommand implements Callable<Integer> {
         } finally {
             replay.destroy();
         }
-    }
-
-    private static String word(final int code) {
-        return switch (code) {
-            case 0 -> "passed";
-            case Main.EXIT_REGRESSION -> "REGRESSED";
-            case Main.EXIT_UNDECIDED -> "cannot tell";
-            default -> "INVALID";
-        };
     }
 }

@@ -172,7 +172,12 @@ final class RunCommand implements Callable<Integer> {
         directory.pointLatestHere();
         final int measured = conclude(home, directory, exitCode(run), isVerbose, out);
         try {
-            return ComparisonOutcome.worse(measured, baselineRun.call());
+            final int compared = baselineRun.call();
+            if (measured != 0 && baselines.isWanted()) {
+                out.println("the run before was " + ComparisonOutcome.word(measured) + "; see "
+                        + absolute(directory.report()));
+            }
+            return ComparisonOutcome.worse(measured, compared);
         } catch (final IOException e) {
             // The run itself is complete. Do not throw, so that the exit code can still report a regression.
             System.err.println("cannot compare with or save a baseline: " + Main.reason(e));

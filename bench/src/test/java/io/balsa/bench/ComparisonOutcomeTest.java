@@ -3,6 +3,8 @@ package io.balsa.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.environment.SampleEnvironment;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.ProfileException;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
@@ -93,6 +95,14 @@ class ComparisonOutcomeTest {
                 .isEqualTo(Main.EXIT_INVALID);
         assertThat(ComparisonOutcome.exitCode(comparison(problems, Outcome.EQUIVALENT, Outcome.REGRESSED)))
                 .isEqualTo(Main.EXIT_REGRESSION);
+    }
+
+    @Test
+    void shouldNameEachVerdictInTheLastLine() throws ProfileException {
+        assertThat(ComparisonOutcome.words(Main.EXIT_REGRESSION, 0, BenchSettings.of(Map.of())))
+                .isEqualTo("time REGRESSED, load passed");
+        assertThat(ComparisonOutcome.words(Main.EXIT_UNDECIDED, 0, BenchSettings.of(Map.of("turns.loads", ""))))
+                .isEqualTo("time cannot tell");
     }
 
     @Test

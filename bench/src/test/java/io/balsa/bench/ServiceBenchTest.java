@@ -1,11 +1,16 @@
 package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
+import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
+import io.balsa.kv.tools.NodeProfile;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -51,6 +57,17 @@ class ServiceBenchTest {
 
         assertThat(code).isEqualTo(Main.EXIT_USAGE);
         assertThat(errors.toString()).contains(service, advice);
+    }
+
+    @Test
+    void shouldRefuseABaselineWithoutALoadBeforeItMeasures() throws ProfileException {
+        final Profile profile = new Profile(
+                "default",
+                BenchSettings.of(Map.of("workload", "ledger.LedgerLoad", "turns.loads", "")),
+                NodeProfile.ofDefaults());
+
+        assertThatThrownBy(() -> new BaselineRun(Main.commandLine(), project, profile, null, "before", false))
+                .hasMessageContaining("set turns.loads");
     }
 
     @Test

@@ -31,6 +31,16 @@ class TopologyOptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2, 410", "3, 10"})
+    void shouldWaitForTheSlowFollowerOnlyIfTheQuorumNeedsIt(final int nodes, final double delayMs)
+            throws ProfileException {
+        assertThat(Topology.of(parse("--delay 10 --slow-follower 400 --nodes " + nodes)
+                                .settings())
+                        .quorumDelayMs())
+                .isEqualTo(delayMs);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {

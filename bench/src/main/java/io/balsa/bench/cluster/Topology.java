@@ -104,6 +104,11 @@ public record Topology(int nodes, double delayMs, double slowFollowerMs, List<St
                 .toArray();
     }
 
+    /** Returns the delay to the farthest follower that a commit needs. Only a cluster of two needs its slow follower. */
+    public double quorumDelayMs() {
+        return delayMs + (nodes == 2 ? slowFollowerMs : 0);
+    }
+
     /** Raises the election timeout of a profile to suit the delays, unless the profile sets the timeout itself. */
     public NodeProfile applyTo(final NodeProfile profile) {
         final Properties settings = new Properties();

@@ -216,7 +216,7 @@ public final class LoadComparison {
 
     private List<LoadSpec> loads(final LoadArm... arms) {
         final double turnSeconds = Stream.of(arms)
-                .mapToDouble(arm -> TURN_DELAYS * arm.cluster().topology().delayMs() / 1e3)
+                .mapToDouble(arm -> TURN_DELAYS * arm.cluster().topology().quorumDelayMs() / 1e3)
                 .reduce(TURN_SECONDS, Math::max);
         return Stream.of(settings.text(BenchSetting.TURNS_LOADS).split(",", -1))
                 .map(String::strip)
