@@ -65,6 +65,29 @@ class ReadmeTest {
         }
     }
 
+    /** The page writes a package and a colon, and then classes of exactly this package. */
+    @Test
+    void shouldNameThePackageOfEachClassInTheArchitecture() throws IOException {
+        final Pattern name = Pattern.compile("(module )?`([a-z.]+)`:|`([A-Z]\\w+)(?:\\.(\\w+))?`");
+        for (final String line : Files.readAllLines(ROOT.resolve("docs/architecture.md"))) {
+            final Matcher names = name.matcher(line);
+            Path folder = null;
+            while (names.find()) {
+                if (names.group(2) != null) {
+                    final String module = names.group(1) == null ? "core" : names.group(2);
+                    folder = ROOT.resolve(
+                            module + "/src/main/java/io/balsa/" + names.group(2).replace('.', '/'));
+                } else if (folder != null) {
+                    final Path source = folder.resolve(names.group(3) + ".java");
+                    assertThat(source).as(line).exists();
+                    if (names.group(4) != null) {
+                        assertThat(source).content().as(line).contains(" " + names.group(4) + "(");
+                    }
+                }
+            }
+        }
+    }
+
     private static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
