@@ -54,9 +54,11 @@ final class ClientAddresses {
         return byNode.getOrDefault(memberId, "");
     }
 
-    /** Returns the addresses of all nodes. */
+    /** Returns the addresses of all nodes, by node id. The order of the map itself differs in each process. */
     List<MemberAddress> all() {
-        return byNode.values().stream()
+        return byNode.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .filter(address -> !address.isEmpty())
                 .map(MemberAddress::parse)
                 .toList();

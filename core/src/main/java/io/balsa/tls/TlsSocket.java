@@ -180,7 +180,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     /** Lets the {@link HandshakeThread} do a slow step. The owner is notified when the step is done. */
     private void runAside(final SlowStep step) {
         isBusy = true;
-        HandshakeThread.run(() -> {
+        sockets.runSlowStep(() -> {
             try {
                 // If the socket is closed, skip the step: other connections are waiting for this thread.
                 if (isOpen()) {

@@ -15,6 +15,7 @@ import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -55,6 +56,15 @@ final class TlsSockets extends SelectorProvider {
         final Object host = address instanceof InetSocketAddress internet ? internet.getHostString() : address;
         if (rejections.add(host + reason)) {
             LOGGER.log(Level.WARNING, "rejected a connection: address=" + address + ", reason=" + reason);
+        }
+    }
+
+    /** Runs a step of a handshake. Simulated sockets execute it themselves, because a real thread would make each run different. */
+    void runSlowStep(final Runnable step) {
+        if (sockets instanceof Executor executor) {
+            executor.execute(step);
+        } else {
+            HandshakeThread.run(step);
         }
     }
 

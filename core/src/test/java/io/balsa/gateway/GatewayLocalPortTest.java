@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.LocalPort;
 import io.balsa.link.Link;
+import io.balsa.link.MemberAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,17 @@ class GatewayLocalPortTest {
 
         assertThat(port.nextArrived()).isNotNull();
         assertThat(port.nextArrived()).isNull();
+    }
+
+    /** A client tries the members in this order. If it differed between processes, a seed would not repeat a simulated run. */
+    @Test
+    void shouldListTheMembersByNodeId() {
+        final ClientAddresses addresses = new ClientAddresses(config);
+        addresses.replace(Map.of(1, "a:1", 8, "b:1", 13, "c:1", 26, "d:1", 35, "e:1"), nodeId -> true);
+
+        assertThat(new GatewayLocalPort(config, addresses, () -> {}).members())
+                .extracting(MemberAddress::host)
+                .containsExactly("a", "b", "c", "d", "e");
     }
 
     /** A rejected client tries again and again, so the node must not keep its connections. */

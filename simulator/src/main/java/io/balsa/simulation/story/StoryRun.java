@@ -98,8 +98,7 @@ public final class StoryRun {
                 violation = SimViolation.unexpected(thrown);
             }
         }
-        // The time is not part of the hash, because TLS uses a real thread.
-        final long hash = StateHash.mix(committedCount, messageCount);
+        final long hash = StateHash.mix(StateHash.mix(committedCount, messageCount), simulatedNs);
         return new RunResult(violation, hash, simulatedNs, messageCount, 0, ledTerms, committedCount, new Effects());
     }
 

@@ -12,13 +12,14 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /**
  * The sockets of one process. Its code gets them in the same way as the sockets of the JDK.
  *
  * <p>Threading: one thread.
  */
-public final class SimSockets extends SelectorProvider {
+public final class SimSockets extends SelectorProvider implements Executor {
     private final SimTcp tcp;
     private final String host;
     private final SimSelector.Owner owner;
@@ -30,6 +31,12 @@ public final class SimSockets extends SelectorProvider {
         this.tcp = tcp;
         this.host = host;
         this.owner = owner;
+    }
+
+    /** Runs a slow step of a TLS handshake at once, instead of on the TLS thread. */
+    @Override
+    public void execute(final Runnable step) {
+        step.run();
     }
 
     SimTcp tcp() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietNodes.class)
 @Thorough
 class SameRunTest {
-    private static final List<String> PLANS = List.of("storm", "ambush", "loss", "overload");
+    private static final List<String> PLANS = List.of("storm", "ambush", "loss", "overload", "callers", "stories");
 
     /** Prints the values that the test compares, for the plans with these names. */
     public static void main(final String[] plans) {
