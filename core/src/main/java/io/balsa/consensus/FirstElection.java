@@ -1,7 +1,5 @@
 package io.balsa.consensus;
 
-import io.balsa.consensus.membership.Membership;
-
 /**
  * Keeps a node without data from starting a second history.
  *
@@ -10,8 +8,8 @@ import io.balsa.consensus.membership.Membership;
  * members</em>, which are not part of the initial membership.
  *
  * <p>The delay has a limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member has a
- * committed origin when the delay ends, this node has lost its disk or has started late. It then starts no election until it has heard
- * from a leader. It can still vote for other nodes.
+ * committed origin, during the delay or after it, this node has lost its disk or has started late. It then starts no election until it
+ * has heard from a leader. It still votes, but never for a node with an empty log.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -19,22 +17,17 @@ final class FirstElection {
     private int ticksLeft;
     private boolean isLeaderAwaited;
 
-    /** Starts the delay again. */
+    /** Starts the delay again, or ends it if {@code ticks} is 0. */
     void delay(final int ticks) {
         ticksLeft = ticks;
     }
 
-    void tick(final Origins origins, final Membership initial) {
-        if (ticksLeft > 1) {
-            ticksLeft--;
-        } else {
-            endDelay(origins, initial);
-        }
+    void tick() {
+        ticksLeft = Math.max(0, ticksLeft - 1);
     }
 
-    void endDelay(final Origins origins, final Membership initial) {
-        isLeaderAwaited |= ticksLeft > 0 && origins.isAnyCommittedOutside(initial);
-        ticksLeft = 0;
+    void awaitLeader() {
+        isLeaderAwaited = true;
     }
 
     boolean isDelayed() {

@@ -75,8 +75,9 @@ public class Raft {
 
     /**
      * Makes a node without data wait before its first election, because it may have lost its disk. Call it whenever the node learns of a
-     * <em>later member</em>, which is not in the initial membership. If a later member has a committed {@link Origins origin} when the
-     * delay ends, the node starts no election until it has heard from a leader. It still votes. Does nothing on a node with data.
+     * <em>later member</em>, which is not in the initial membership. Once a later member has a committed {@link Origins origin}, the
+     * node starts no election until it has heard from a leader, and votes only for nodes with entries. Does nothing on a node that has
+     * entries or a leader.
      *
      * @param ticks time that the later members need to connect, at least 1
      */

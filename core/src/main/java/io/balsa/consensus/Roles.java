@@ -141,17 +141,31 @@ final class Roles {
     }
 
     void delayFirstElection(final int ticks) {
-        if (isPromotable() && state.term() == 0 && state.lastIndex() == 0) {
+        if (isPromotable() && state.leaderId() == 0 && state.lastIndex() == 0) {
             if (firstElection == null) {
                 firstElection = new FirstElection();
             }
             firstElection.delay(ticks);
+            checkFirstElection(firstElection);
         }
     }
 
     void onLaterMembersHeard() {
         if (firstElection != null) {
-            firstElection.endDelay(state.origins(), tracker.membership());
+            firstElection.delay(0);
+            checkFirstElection(firstElection);
+        }
+    }
+
+    /** Looks for a later member with a log, and cancels an election that has started too early. */
+    private void checkFirstElection(final FirstElection first) {
+        if (state.origins().isAnyCommittedOutside(tracker.membership())) {
+            first.awaitLeader();
+            // Another emptied node may not know that member, and may ask for this node's vote.
+            lostEntries.onCommittedElsewhere(1);
+        }
+        if (first.isDelayed() && state.role() != Role.FOLLOWER) {
+            becomeFollower(state.term(), 0);
         }
     }
 
@@ -163,7 +177,8 @@ final class Roles {
 
     void tick() {
         if (firstElection != null) {
-            firstElection.tick(state.origins(), tracker.membership());
+            firstElection.tick();
+            checkFirstElection(firstElection);
         }
         if (clock.tick()) {
             tickAwaited();
@@ -440,7 +455,7 @@ final class Roles {
     }
 
     void onTimeoutNow(final int from, final long term) {
-        if (state.origins().isBehind(from)) {
+        if (!state.origins().mayFollow(from, term, 0, 0)) {
             return;
         }
         if (term > state.term()) {

@@ -143,6 +143,63 @@ class FirstElectionTest {
     }
 
     @Test
+    void shouldRememberAMemberWithALogThatDisconnectsDuringTheDelay() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        final LaterMembers election = laterMembers(config, raft, nodeId -> nodeId == 3, nodeId -> nodeId == 3);
+        tick(raft, election, 2);
+
+        hasLog = nodeId -> false;
+        raft.origins().forget(3);
+        tick(raft, election, 2 * waitTicks);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
+    void shouldCancelItsElectionWhenAMemberWithALogConnectsAfterTheDelay() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1, 2)));
+        final LaterMembers election = laterMembers(config, raft, nodeId -> false, nodeId -> false);
+        tick(raft, election, 2 * waitTicks);
+        assertThat(raft.role()).isEqualTo(Role.PRE_CANDIDATE);
+
+        hasLog = nodeId -> nodeId == 3;
+        tick(raft, election, 1);
+        raft.onVoteReply(2, 1, true, true);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
+    void shouldWaitWhenTheNodeHasStoredOnlyAVote() {
+        final Raft raft = raft(RecoveredState.of(Membership.ofVoters(1), 5, 3, new TermTable()));
+
+        tick(raft, laterMembers(config, raft, nodeId -> false, nodeId -> false), waitTicks - 1);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
+    void shouldVoteOnlyForANodeWithEntriesWhenAnotherMemberHasALog() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1, 2)));
+        tick(raft, laterMembers(config, raft, nodeId -> true, nodeId -> nodeId == 3), 1);
+
+        raft.onVoteRequest(2, 2, false, false, 0, 0, 0);
+        raft.onVoteRequest(3, 2, false, false, 0, 1, 1);
+
+        assertThat(raft.status().votedFor()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNotWaitWhenTheNodeAlreadyFollowsALeader() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        raft.onHeartbeat(3, 1, 0, 0);
+
+        tick(raft, laterMembers(config, raft, nodeId -> true, nodeId -> nodeId == 3), maxElectionTicks);
+
+        assertThat(raft.role()).isNotEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
     void shouldNotWaitWhenTheNodeHasData() {
         final TermTable terms = new TermTable();
         terms.append(1, 1);

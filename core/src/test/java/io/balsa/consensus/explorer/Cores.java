@@ -100,16 +100,21 @@ final class Cores {
             case CRASH_WITH_LOG_WRITTEN -> node.crash(true);
             case LOSE_DISK -> node.loseDisk();
             case RESTORE -> node.restore(OldDisk.of(event));
+            case COPY_LOG -> node.copyLog();
+            case REVERT_LOG -> node.revertLog();
+            case REPAIR_LOG -> node.repairLog();
             case INSTALL -> node.install(OldDisk.of(event));
             case MEET -> node.meet(3, OldDisk.of(event));
             case IGNORE_LEASES -> node.ignoreLeases();
             case FORBID_LEASE -> node.forbidLease(clock);
             case CAMPAIGN -> node.raft().campaign();
             case TIMEOUT -> node.timeOut();
+            case TICK -> node.tick(clock);
             case PROPOSE -> node.propose();
             case CHANGE ->
                 node.proposeMembership(Changes.changeOf(Changes.valueOf(event.argument())), event.argument());
             case TRANSFER -> node.raft().transferLeadership(event.argument());
+            case TRANSFER_WITHOUT_TAIL -> node.raft().transferWithoutTail(event.argument());
             case READ -> node.read(event.argument(), false, clock);
             case LEASE_READ -> node.read(event.argument(), true, clock);
         }

@@ -22,6 +22,12 @@ record Event(Kind kind, int nodeId, int argument) {
         LOSE_DISK,
         /** Only in a prologue: the node restarts with the {@link OldDisk} in the argument, and uses origins from then on. */
         RESTORE,
+        /** Only in a prologue: the node's log is copied. */
+        COPY_LOG,
+        /** The node restarts with that copy, keeps its newer membership mark, and is then told of the loss. */
+        REVERT_LOG,
+        /** Like {@link #REVERT_LOG}, but the loss is known at the start, and an older release wrote the mark without a term. */
+        REPAIR_LOG,
         /** A node without committed entries completes an earlier transfer of a snapshot of the {@link OldDisk} in the argument. */
         INSTALL,
         /** Only in a prologue: node 3 connects as a later member, with the {@link OldDisk} in the argument. */
@@ -34,12 +40,16 @@ record Event(Kind kind, int nodeId, int argument) {
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */
         TIMEOUT,
+        /** A node that is not leader counts one tick, as early as its clock allows. */
+        TICK,
         /** An entry is proposed. */
         PROPOSE,
         /** The node proposes the next membership change of the plan. */
         CHANGE,
         /** The node is told to transfer its leadership. */
         TRANSFER,
+        /** Like {@link #TRANSFER}, but the node does not wait for an answer of the target. */
+        TRANSFER_WITHOUT_TAIL,
         /** The node gets a read; the argument is the index that it must reflect. */
         READ,
         /** The node gets a read that may use the lease; the argument is the index that it must reflect. */

@@ -16,6 +16,7 @@ import io.balsa.consensus.simulation.Receiver;
 import io.balsa.consensus.simulation.SimulatedLog;
 import io.balsa.consensus.simulation.Snapshot;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A core with its disk. It consists only of arrays and numbers, so that {@link ObjectGraph} can copy it. */
@@ -50,6 +51,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     private Raft raft;
     private SimulatedLog log;
     private SimulatedLog durableLog;
+    private @Nullable SimulatedLog copiedLog;
+    private long nextTickNs;
     private long durableTerm;
     private int durableVote;
     private long lostIndex;
@@ -108,6 +111,14 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         return hasLostDisk;
     }
 
+    boolean hasMarkAfterCopy() {
+        return copiedLog != null && membershipIndex > copiedLog.lastIndex();
+    }
+
+    long nextTickNs() {
+        return nextTickNs;
+    }
+
     boolean hasWrites() {
         return writes.length > 0;
     }
@@ -150,6 +161,11 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         appliedIndex = 0;
         readId = 0;
         raft = recover();
+        Violation.unless(
+                hasLostDisk || raft.commitIndex() >= membershipIndex,
+                "marks: node %d has forgotten that the membership at index %d is committed",
+                id(),
+                membershipIndex);
         // The repairs of recovery are durable before the node takes part.
         raft.drain(this);
         while (hasWrites()) {
@@ -166,6 +182,23 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         membershipIndex = 0;
         crash(false);
         raft.onRecalled(1);
+    }
+
+    void copyLog() {
+        copiedLog = durableLog;
+    }
+
+    void revertLog() {
+        durableLog = Objects.requireNonNull(copiedLog);
+        hasLostDisk = true;
+        crash(false);
+        raft.onRecalled(membershipIndex);
+    }
+
+    void repairLog() {
+        lostIndex = durableLog.lastIndex();
+        membershipTerm = 0;
+        revertLog();
     }
 
     void restore(final OldDisk disk) {
@@ -190,8 +223,8 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     }
 
     void meet(final int laterId, final OldDisk disk) {
-        raft.delayFirstElection(Plan.ELECTION_TICKS + 1);
         raft.origins().onReport(laterId, disk.origin());
+        raft.delayFirstElection(Plan.ELECTION_TICKS + 1);
     }
 
     void ignoreLeases() {
@@ -251,6 +284,12 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         for (int i = 0; i < Plan.ELECTION_TICKS; i++) {
             raft.tick();
         }
+    }
+
+    /** A late tick does not delay the next one, so two ticks can come together. Further missed ticks are skipped. */
+    void tick(final long nowNs) {
+        nextTickNs = Math.max(nextTickNs + Plan.FAST_TICK_NS, nowNs);
+        raft.tick();
     }
 
     void propose() {

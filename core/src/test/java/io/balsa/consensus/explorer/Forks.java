@@ -2,6 +2,7 @@ package io.balsa.consensus.explorer;
 
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.simulation.Message;
 import io.balsa.consensus.simulation.SimulatedLog;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -52,6 +53,27 @@ final class Forks {
         if (was.commitIndex() > 0) {
             checkOrigin(node, "votes for", was.votedFor(), is.votedFor(), nodes);
             checkOrigin(node, "follows", was.leaderId(), is.leaderId(), nodes);
+        }
+    }
+
+    /** The election after a transfer ignores leases. So a leader that the node must not follow must not start one. */
+    static void checkTransfer(final ExploredNode before, final Message message, final ExploredNode node) {
+        final RaftStatus was = before.raft().status();
+        if (message instanceof Message.WithOrigin sent
+                && sent.message() instanceof Message.TimeoutNow order
+                && node.raft().term() > was.term()) {
+            Violation.unless(
+                    was.commitIndex() == 0
+                            || before.log().valueAt(1) == sent.origin().number(),
+                    "node %d campaigns for another history: node %d lacks its committed origin",
+                    node.id(),
+                    order.from());
+            Violation.unless(
+                    order.term() > was.term() || was.leaderId() == 0 || was.leaderId() == order.from(),
+                    "node %d campaigns for a rival: it follows node %d, not node %d",
+                    node.id(),
+                    was.leaderId(),
+                    order.from());
         }
     }
 

@@ -10,6 +10,7 @@ enum OldDisk {
     FIRST_TERM(1, "1a"),
     FIRST_LEADER(1, "1a 2a"),
     SECOND_LEADER(1, "1a 2b"),
+    OTHER_FIRST_TERM(0, "1b"),
     /** From a second start of the cluster. Entry 2 has the same term as in the first start. */
     SECOND_START(0, "2b 2b");
 

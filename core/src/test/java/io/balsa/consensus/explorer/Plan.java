@@ -38,10 +38,12 @@ record Plan(
         boolean preVotes,
         Map<Kind, Integer> budget) {
     static final int ELECTION_TICKS = 3;
-    static final long LEASE_NS = 10;
+    static final int TICK_NS = 100;
+    /** A tick of a clock that is one percent faster than the clock of the lease. */
+    static final int FAST_TICK_NS = 99;
 
     /** Only node 1 has an entry, and node 3 is the leader of the next term with a different entry. */
-    private static final List<Event> DIVIDED = List.of(
+    static final List<Event> DIVIDED = List.of(
             new Event(Kind.PROPOSE, 1, 0),
             new Event(Kind.CAMPAIGN, 3, 0),
             new Event(Kind.DELIVER, 2, 3),
@@ -163,6 +165,18 @@ record Plan(
         return new Plan("lease", nodes, all(nodes), List.of(), true, List.of(), false, false, 2, true, false, budget);
     }
 
+    /** A lease runs out tick by tick, while the followers time out. Without pre-votes, each would vote for itself. */
+    static Plan expiry(final int nodes) {
+        final Map<Kind, Integer> budget = Map.of(Kind.TICK, (nodes / 2 + 1) * ELECTION_TICKS, Kind.LEASE_READ, 1);
+        return new Plan("expiry", nodes, all(nodes), List.of(), true, List.of(), false, false, 1, true, true, budget);
+    }
+
+    /** A majority restarts during a lease. */
+    static Plan restart(final int nodes) {
+        final Map<Kind, Integer> budget = Map.of(Kind.CRASH, nodes / 2 + 1, Kind.CAMPAIGN, 1, Kind.LEASE_READ, 1);
+        return new Plan("restart", nodes, all(nodes), List.of(), true, List.of(), false, false, 1, true, false, budget);
+    }
+
     /**
      * Five nodes in three terms. Node 1 is still in term 2, and an append from the leader of term 3 is on its way to it. The leader of term
      * 4 has committed a different entry with the same index.
@@ -200,15 +214,24 @@ record Plan(
     }
 
     /** Delivers the oldest message from one node to another, and the answer. */
-    private static void addExchange(final int from, final int to, final List<Event> events) {
+    static void addExchange(final int from, final int to, final List<Event> events) {
         events.add(new Event(Kind.DELIVER, to, from));
         events.add(new Event(Kind.DELIVER, from, to));
     }
 
     /** Returns all plans. */
     static List<Plan> all() {
-        final List<Plan> plans = new ArrayList<>(
-                List.of(election(3), storage(3), replication(3), loss(3), joint(3), membership(3), lease(3), stale()));
+        final List<Plan> plans = new ArrayList<>(List.of(
+                election(3),
+                storage(3),
+                replication(3),
+                loss(3),
+                joint(3),
+                membership(3),
+                lease(3),
+                expiry(3),
+                restart(3),
+                stale()));
         plans.addAll(RecoveryPlans.all());
         return plans;
     }
@@ -223,6 +246,8 @@ record Plan(
             case "joint" -> joint(nodes);
             case "membership" -> membership(nodes);
             case "lease" -> lease(nodes);
+            case "expiry" -> expiry(nodes);
+            case "restart" -> restart(nodes);
             case "stale" -> stale();
             default ->
                 RecoveryPlans.all().stream()
@@ -258,7 +283,7 @@ record Plan(
                 .ticks(ELECTION_TICKS, ELECTION_TICKS + 1, 1)
                 .preVote(preVotes)
                 .checkQuorum(leases)
-                .leaseDurationNs(leases ? LEASE_NS : 0)
+                .leaseDurationNs(leases ? RaftConfig.safeLeaseNs(ELECTION_TICKS, TICK_NS) : 0)
                 .maxInflightAppends(2)
                 .eagerCommit(false)
                 .build();

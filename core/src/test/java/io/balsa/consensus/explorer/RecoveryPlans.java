@@ -2,6 +2,7 @@ package io.balsa.consensus.explorer;
 
 import io.balsa.consensus.explorer.Event.Kind;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ final class RecoveryPlans {
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(mixed(), report(), emptied(), snapshot(), stamps(), origins());
+        return List.of(mixed(), report(), emptied(), snapshot(), stamps(), origins(), transfer(), rivals(), mark());
     }
 
     /** The cluster was started twice, and node 3 is empty. */
@@ -25,6 +26,41 @@ final class RecoveryPlans {
                 restore(1, OldDisk.COMMITTED),
                 restore(2, OldDisk.SECOND_START),
                 restore(3, OldDisk.EMPTY));
+    }
+
+    /** Like {@link #origins}, but a leader hands over to any node. */
+    private static Plan transfer() {
+        return cold(
+                "transfer",
+                THREE,
+                Map.of(Kind.CAMPAIGN, 1, Kind.TRANSFER_WITHOUT_TAIL, 1),
+                origins().prologue().toArray(Event[]::new));
+    }
+
+    /** Nodes 1 and 2 both lead term 2, with different origins. Node 3 has elected both, and was emptied in between. */
+    private static Plan rivals() {
+        final List<Event> prologue =
+                new ArrayList<>(List.of(restore(1, OldDisk.FIRST_TERM), restore(2, OldDisk.OTHER_FIRST_TERM)));
+        for (int leaderId = 1; leaderId <= 2; leaderId++) {
+            prologue.add(restore(3, OldDisk.EMPTY));
+            prologue.add(new Event(Kind.CAMPAIGN, leaderId, 0));
+            Plan.addExchange(leaderId, 3, prologue);
+        }
+        return cold(
+                "rivals",
+                THREE,
+                Map.of(Kind.TIMEOUT, 1, Kind.TRANSFER_WITHOUT_TAIL, 1),
+                prologue.toArray(Event[]::new));
+    }
+
+    /** Node 1 marks a membership. Its log then goes back to a copy with an entry that was never committed. */
+    private static Plan mark() {
+        final List<Event> prologue = new ArrayList<>(Plan.DIVIDED);
+        prologue.add(new Event(Kind.COPY_LOG, 1, 0));
+        final List<MembershipChange> changes = List.of(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2));
+        final Map<Kind, Integer> budget =
+                Map.of(Kind.CHANGE, 1, Kind.TIMEOUT, 1, Kind.CRASH, 1, Kind.REVERT_LOG, 1, Kind.REPAIR_LOG, 1);
+        return new Plan("mark", 3, THREE, changes, true, prologue, false, false, 1, false, false, budget);
     }
 
     /** Nodes 1 and 2 have both led term 2, because node 3 has forgotten its vote. */
@@ -47,7 +83,7 @@ final class RecoveryPlans {
                 origins().prologue().toArray(Event[]::new));
     }
 
-    /** The initial members have lost their disks. Node 3 has joined later, and has the log. */
+    /** The initial members have lost their disks. Node 3 has joined later, and has the log. It reaches only node 1, a candidate. */
     private static Plan emptied() {
         final OldDisk kept = OldDisk.COMMITTED;
         return cold(
@@ -55,8 +91,8 @@ final class RecoveryPlans {
                 Membership.ofVoters(1, 2),
                 Map.of(Kind.CAMPAIGN, 2, Kind.TIMEOUT, 4),
                 restore(3, kept),
-                new Event(Kind.MEET, 1, kept.ordinal()),
-                new Event(Kind.MEET, 2, kept.ordinal()));
+                new Event(Kind.CAMPAIGN, 1, 0),
+                new Event(Kind.MEET, 1, kept.ordinal()));
     }
 
     /** Nodes 1 and 2 have committed an old entry in a new term. Node 3 has that entry, but does not know the term. */

@@ -61,15 +61,21 @@ final class ScenarioScript {
                 directive("lose-log " + id + " 0");
             }
             case RESTORE -> comment("node " + id + " starts with the disk " + OldDisk.of(event));
+            case COPY_LOG -> comment("the log of node " + id + " is copied");
+            case REVERT_LOG -> comment("node " + id + " restarts with the copy of its log");
+            case REPAIR_LOG ->
+                comment("node " + id + " restarts with the copy, a loss mark, and a mark without a term");
             case INSTALL -> comment("node " + id + " installs a snapshot of the disk " + OldDisk.of(event));
             case MEET -> comment("node " + id + " delays its first election, and gets the origin of node 3");
             case IGNORE_LEASES -> comment("node " + id + " ignores leases");
             case FORBID_LEASE -> comment("node " + id + " may have no lease");
             case CAMPAIGN -> directive("campaign " + id);
             case TIMEOUT -> directive("tick-election " + id);
+            case TICK -> directive("tick-heartbeat " + id);
             case PROPOSE -> directive("propose " + id + " data");
             case CHANGE -> change(id, Changes.changeOf(Changes.valueOf(event.argument())));
             case TRANSFER -> directive("transfer-leadership from=" + id + " to=" + event.argument());
+            case TRANSFER_WITHOUT_TAIL -> comment("node " + id + " tells node " + event.argument() + " to campaign");
             case READ, LEASE_READ -> directive("read-index " + id + " read");
         }
         directive("process-ready " + id);

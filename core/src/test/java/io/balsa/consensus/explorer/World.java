@@ -104,8 +104,11 @@ final class World {
         addIf(node.hasWrites(), Kind.CRASH_WITH_LOG_WRITTEN, id, 0, events);
         addIf(node.durableLog().lastIndex() > 0, Kind.LOSE_DISK, id, 0, events);
         addIf(!leads && node.raft().commitIndex() == 0, Kind.INSTALL, id, OldDisk.COMMITTED.ordinal(), events);
+        addIf(node.hasMarkAfterCopy(), Kind.REVERT_LOG, id, 0, events);
+        addIf(node.hasMarkAfterCopy(), Kind.REPAIR_LOG, id, 0, events);
         addIf(!leads, Kind.CAMPAIGN, id, 0, events);
         addIf(true, Kind.TIMEOUT, id, 0, events);
+        addIf(!leads, Kind.TICK, id, 0, events);
         if (!leads) {
             return;
         }
@@ -116,6 +119,7 @@ final class World {
         }
         for (int target = 1; target <= states.length; target++) {
             addIf(true, Kind.TRANSFER, id, target, events);
+            addIf(target != id, Kind.TRANSFER_WITHOUT_TAIL, id, target, events);
         }
         addIf(true, Kind.READ, id, history.committedIndex(), events);
         addIf(true, Kind.LEASE_READ, id, history.committedIndex(), events);
@@ -142,7 +146,7 @@ final class World {
      * @throws Violation if a property is violated there
      */
     World after(final Event event) {
-        final int nextClock = clock + (event.kind() == Kind.TIMEOUT ? (int) Plan.LEASE_NS : 0);
+        final int nextClock = clockAt(event);
         final int position = event.nodeId() - 1;
         final Cores.Outcome outcome = cores.step(states[position], event, nextClock);
         if (outcome.violation() != null) {
@@ -166,9 +170,21 @@ final class World {
         if (isForked && event.kind() != Kind.RESTORE) {
             Forks.check(node(event.nodeId()), nodes[position], nodes);
         }
+        if (isForked && event.kind() == Kind.DELIVER) {
+            Forks.checkTransfer(node(event.nodeId()), cores.message(event.argument()), nodes[position]);
+        }
         final CommitHistory nextHistory =
                 isForked || outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
         return new World(plan, cores, nextStates, nextUnderWay, nextSpent, nextClock, nextHistory);
+    }
+
+    /** Time passes only when it must, which is the worst case for a lease. */
+    private int clockAt(final Event event) {
+        return switch (event.kind()) {
+            case TIMEOUT -> clock + Plan.ELECTION_TICKS * Plan.TICK_NS;
+            case TICK -> (int) Math.max(clock, node(event.nodeId()).nextTickNs());
+            default -> clock;
+        };
     }
 
     /** If messages keep their order, the arrival of this one means that earlier ones are lost. */
