@@ -31,7 +31,7 @@ class BaselineBuildsTest {
     @BeforeEach
     void prepare() throws IOException {
         jar = home.resolve("benchmarks.jar");
-        ForkHelpers.write(jar);
+        Files.copy(ForkHelpers.jar(), jar);
         builds = new BaselineBuilds(home, new ArmBuilder(new Suite(home, jar, here), line -> {}));
     }
 
