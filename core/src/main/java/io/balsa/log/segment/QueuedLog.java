@@ -24,12 +24,19 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the appender. Errors: {@link LogSyncAgent#failure} reports a failed step. No later step runs.
  */
 public final class QueuedLog implements LogStore {
-    /** Limit for the waiting frames: what a fast network delivers during a few syncs. A single batch may be longer. */
-    private static final int MOST_WAITING_BYTES = 16 << 20;
+    /**
+     * Limit for the waiting frames: what a leader has in flight with the default settings. A follower drops further entries, and its
+     * leader must send them again. A single batch may be longer.
+     */
+    private static final int MOST_WAITING_BYTES = 64 << 20;
 
+    /** A small heap lowers that limit, because a repeated message costs less than a node that runs out of memory. */
+    private static final int HEAP_PART = 8;
+
+    private final int mostWaitingBytes;
     private final SegmentedLog log;
     private final LogSyncAgent sync;
-    private final WaitingFrames waiting = new WaitingFrames();
+    private final WaitingFrames waiting;
     private final Runnable makeSpare;
     private final Runnable writeHeader;
 
@@ -44,6 +51,12 @@ public final class QueuedLog implements LogStore {
 
     /** Creates the queue for a log and the agent that syncs it. All appends and sync requests must then pass through this object. */
     public QueuedLog(final SegmentedLog log, final LogSyncAgent sync) {
+        this(log, sync, Runtime.getRuntime().maxMemory());
+    }
+
+    QueuedLog(final SegmentedLog log, final LogSyncAgent sync, final long heapBytes) {
+        mostWaitingBytes = (int) Math.min(MOST_WAITING_BYTES, heapBytes / HEAP_PART);
+        waiting = new WaitingFrames(mostWaitingBytes);
         this.log = log;
         this.sync = sync;
         makeSpare = () -> log.makeSpare(0);
@@ -223,7 +236,7 @@ public final class QueuedLog implements LogStore {
     public boolean canTake(final int bytes) {
         if (isBehind) {
             final int allBytes = waiting.lengthBytes() + bytes;
-            return allBytes <= Math.max(bytes, MOST_WAITING_BYTES) && log.room().existsFor(allBytes);
+            return allBytes <= Math.max(bytes, mostWaitingBytes) && log.room().existsFor(allBytes);
         }
         askForRoom(bytes);
         return log.room().existsFor(bytes);

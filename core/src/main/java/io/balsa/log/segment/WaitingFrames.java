@@ -17,8 +17,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class WaitingFrames {
     private final IntArrayList ends = new IntArrayList();
     private final FrameChecksum checksum = new FrameChecksum();
+    private final int mostBytes;
     private ByteBuffer bytes = ByteBuffer.allocate(0);
     private UnsafeBuffer memory = new UnsafeBuffer(bytes);
+
+    /** @param mostBytes beyond this length, the memory grows only as far as a frame needs */
+    WaitingFrames(final int mostBytes) {
+        this.mostBytes = mostBytes;
+    }
 
     int count() {
         return ends.size();
@@ -58,7 +64,8 @@ final class WaitingFrames {
     private int claim(final int alignedLength) {
         final int at = lengthBytes();
         if (at + alignedLength > memory.capacity()) {
-            bytes = ByteBuffer.allocate(at + Math.max(alignedLength, at / 2)).put(0, bytes.array(), 0, at);
+            final int capacity = Math.max(at + alignedLength, Math.min(at + at / 2, mostBytes));
+            bytes = ByteBuffer.allocate(capacity).put(0, bytes.array(), 0, at);
             memory = new UnsafeBuffer(bytes);
         }
         ends.addInt(at + alignedLength);

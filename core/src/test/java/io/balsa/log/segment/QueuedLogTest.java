@@ -3,6 +3,7 @@ package io.balsa.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.disk.FileDisk;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
@@ -12,6 +13,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.segment.LogFixture.Entry;
 import io.balsa.log.state.ReplicaState;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +24,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A duty cycle appends, cuts, resets and marks at random, also in the middle of each sync. */
@@ -129,6 +133,29 @@ class QueuedLogTest {
         assertThat(run.log.isBusy(4 * bytes)).isFalse();
         assertThat(run.log.canTake(4 * bytes)).isFalse();
         assertThat(run.log.isFull(4 * bytes)).isTrue();
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @CsvSource({"32,4", "4096,64"})
+    void shouldQueueAllThatALeaderHasInFlightIfTheHeapAllows(
+            final long heapMegabytes, final int megabytes, @TempDir final Path folder) {
+        final int frameBytes = 1 << 20;
+        final LogConfig config = new LogConfig((megabytes + 4) << 20, LogConfig.DEFAULT_BUFFER_BYTES);
+        try (DataDirectory directory = DataDirectory.open(new FileDisk(), folder, 7, 1, 1, config);
+                SegmentedLog files = directory.openLog()) {
+            final LogSyncAgent sync = new LogSyncAgent(files, directory.state(), SyncPolicy.NEVER, () -> 1, () -> {});
+            final QueuedLog log = new QueuedLog(files, sync, heapMegabytes << 20);
+            log.inOrder(() -> {});
+
+            while (log.canTake(frameBytes)) {
+                LogFixture.append(log, 1, frameBytes - EntryFrame.alignedLength(0));
+            }
+
+            assertThat(log.isFull(frameBytes)).isFalse();
+            log.close();
+            assertThat(files.lastIndex()).isEqualTo(megabytes);
+        }
     }
 
     private static View read(final SimDisk disk) {

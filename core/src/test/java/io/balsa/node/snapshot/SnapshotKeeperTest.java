@@ -26,6 +26,8 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -113,7 +115,15 @@ class SnapshotKeeperTest {
         assertThat(keeper.install(store.latest())).isEqualTo(SnapshotKeeper.Installation.DONE);
 
         assertThat(raft.status().reportableIndex()).isZero();
+        final List<Long> reportedDuringSyncs = new ArrayList<>();
+        disk.duringForce(file -> {
+            queued.doWork();
+            raft.onPersisted(sync.completedSequence());
+            reportedDuringSyncs.add(raft.status().reportableIndex());
+        });
         finishSyncs();
+        disk.duringForce(null);
+        assertThat(reportedDuringSyncs).containsOnly(0L);
         assertThat(raft.status().reportableIndex()).isEqualTo(9);
     }
 
