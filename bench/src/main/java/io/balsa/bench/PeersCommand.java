@@ -1,5 +1,6 @@
 package io.balsa.bench;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
@@ -17,6 +18,7 @@ import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.TextTables;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -54,6 +56,9 @@ final class PeersCommand implements Callable<Integer> {
     private static final int MOST_BYTES = 64 << 10;
     private static final int MOST_MEGABYTES = 16 << 10;
     private static final int STORE_CLIENTS = 100;
+
+    /** Five round trips must fit into the shortest election timeout, which is Balsa's 400 ms. */
+    private static final int MOST_DELAY_MS = 40;
 
     /** Maximum length of a value with {@code --etcd-api}. A million values of this length fit into etcd's default quota of 2 GiB. */
     private static final int MOST_VALUE_BYTES = 1 << 10;
@@ -94,9 +99,31 @@ final class PeersCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of rounds. Each round starts every system again and measures it once. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Number of rounds. Each round measures every system once. Default:" + " ${DEFAULT-VALUE}.")
     private int rounds;
+
+    @Option(
+            names = "--starts",
+            paramLabel = "N",
+            description = "How often each system is started and warmed up; the starts share the rounds. Default: 1."
+                    + " With --failover, --recovery, --mode memory or little memory: one for each round.")
+    private @Nullable Integer givenStarts;
+
+    @Option(
+            names = "--warmup-limit",
+            paramLabel = "S",
+            defaultValue = "100",
+            description = "Longest warm-up of a system that does not settle. Default: ${DEFAULT-VALUE}.")
+    private double warmupLimit;
+
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            split = ",",
+            defaultValue = "0",
+            description = "One-way delays between nodes, such as 0,500us,15ms; at most 40ms. Every load runs with each"
+                    + " delay, on the same clusters. Default: ${DEFAULT-VALUE}.")
+    private List<String> delays = List.of();
 
     @Option(
             names = "--seconds",
@@ -193,8 +220,17 @@ final class PeersCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
         final PeerModules modules = new PeerModules(home, System.out::println);
-        final PeersPlan plan =
-                new PeersPlan(systems(modules), mode == Mode.durable, nodes, clients(), rounds, loads(), seconds);
+        final List<String> systems = systems(modules);
+        final PeersPlan plan = new PeersPlan(
+                systems,
+                mode == Mode.durable,
+                nodes,
+                clients(),
+                rounds,
+                delayed(loads()),
+                seconds,
+                starts(systems.size()),
+                warmupLimit);
         final Path runs = output == null ? home.resolve("results").resolve("peers") : output;
         Files.createDirectories(runs);
         final Path data = dataDirectory != null ? dataDirectory : plan.durable() ? runs : MEMORY;
@@ -259,6 +295,7 @@ final class PeersCommand implements Callable<Integer> {
         check(clients() >= 1 && clients() <= MOST_CLIENTS, "--clients: expected=1 to " + MOST_CLIENTS);
         check(rounds >= 1, "--rounds must be 1 or more");
         check(seconds > 0, "--seconds must be more than 0");
+        check(warmupLimit > 0 && warmupLimit <= 3_600, "--warmup-limit: expected=more than 0, at most 3600");
         bytes.forEach(size -> check(
                 size >= LEAST_BYTES && size <= MOST_BYTES, "--bytes: expected=" + LEAST_BYTES + " to " + MOST_BYTES));
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
@@ -279,6 +316,41 @@ final class PeersCommand implements Callable<Integer> {
         }
         check(!loads.isEmpty(), "--outstanding, --rates: give at least one load");
         return loads;
+    }
+
+    /** The shortest delay comes first, because a high rate warms the code up soonest. */
+    private List<PeerLoad> delayed(final List<PeerLoad> loads) {
+        final List<Double> millis = delays.stream()
+                .map(time -> Double.valueOf(TopologyOptions.millis(spec, "--delay", time)))
+                .sorted()
+                .toList();
+        check(
+                !millis.isEmpty() && millis.stream().allMatch(ms -> ms <= MOST_DELAY_MS),
+                "--delay: expected=0 to " + MOST_DELAY_MS + "ms");
+        check(
+                millis.size() == 1 || loads.stream().noneMatch(PeerLoad::kills),
+                "--delay: with --failover, --recovery or --etcd-api, give only one delay");
+        return millis.stream()
+                .flatMap(ms -> loads.stream().map(load -> load.delayed(ms)))
+                .distinct()
+                .toList();
+    }
+
+    private int starts(final int systems) {
+        final boolean usesUpCluster = failover || recovery > 0;
+        if (givenStarts != null) {
+            check(
+                    givenStarts >= 1 && givenStarts <= rounds,
+                    "--starts: expected=1 to " + rounds + ", the number of --rounds");
+            check(
+                    !usesUpCluster || givenStarts == rounds,
+                    "--starts: with --failover or --recovery, each round needs its own start");
+            return givenStarts;
+        }
+        // Resting clusters keep their heaps of 1 GiB a process. Some systems also never shorten their logs.
+        final long memoryGib =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() >> 30;
+        return usesUpCluster || mode == Mode.memory || memoryGib < systems * (nodes + 1L) ? rounds : 1;
     }
 
     private int clients() {

@@ -38,7 +38,7 @@ final class TopologyOptions {
             description =
                     "Delay each message between two nodes, as in 20ms or 500us. A round trip grows by twice this time.")
     void delay(final String time) {
-        given.put(BenchSetting.CLUSTER_DELAY_MS, millis("--delay", time));
+        given.put(BenchSetting.CLUSTER_DELAY_MS, millis(spec, "--delay", time));
     }
 
     @Option(
@@ -46,7 +46,7 @@ final class TopologyOptions {
             paramLabel = "TIME",
             description = "Delay each message to and from one follower by this further time.")
     void slowFollower(final String time) {
-        given.put(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS, millis("--slow-follower", time));
+        given.put(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS, millis(spec, "--slow-follower", time));
     }
 
     @Option(
@@ -85,7 +85,7 @@ final class TopologyOptions {
         given.put(BenchSetting.HOSTS_SSH_CONFIG, path);
     }
 
-    private String millis(final String option, final String time) {
+    static String millis(final CommandSpec spec, final String option, final String time) {
         final Matcher parts = TIME.matcher(time);
         if (!parts.matches()) {
             throw new ParameterException(

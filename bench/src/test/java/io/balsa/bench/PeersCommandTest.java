@@ -7,6 +7,8 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which options are rejected before anything is built or started. */
 class PeersCommandTest {
@@ -40,6 +42,23 @@ class PeersCommandTest {
                 .contains("--bytes: expected=16 to 65536", "--nodes: expected=3 to 9", "--clients: expected=1 to 1000")
                 .contains("--recovery: expected=0 to 16384", "--failover, --recovery: give only one of them")
                 .contains("give at least one load");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--delay 41",
+                "--delay soon",
+                "--delay 0,1 --failover",
+                "--starts 0",
+                "--starts 4",
+                "--starts 1 --recovery 1",
+                "--warmup-limit 0"
+            })
+    void shouldRefuseImpossibleDelaysAndStarts(final String options) {
+        assertThat(run(("peers " + options).split(" ", -1))).isEqualTo(Main.EXIT_USAGE);
+
+        assertThat(said.toString()).contains(options.substring(0, options.indexOf(' ')));
     }
 
     @Test

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import io.balsa.bench.peers.PeerRounds;
+import io.balsa.bench.peers.PeersDirectory;
+import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
@@ -11,14 +14,12 @@ import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
-import io.balsa.bench.peers.trial.Trial;
-import io.balsa.bench.peers.trial.TrialPlan;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.balsa.compare.platform.Progress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests an adapter. The module of each adapter runs this test. */
 final class AdapterTest {
     private static final PeerLoad CLOSED = PeerLoad.closed(4, 4096);
-    private static final PeerLoad OPEN = PeerLoad.open(100, 16);
+    private static final PeerLoad OPEN = PeerLoad.open(100, 16).delayed(20);
 
     @TempDir
     private Path folder;
@@ -39,7 +40,11 @@ final class AdapterTest {
         final PeerSystem system = systems().get(0);
         assumeThatCode(system::title).doesNotThrowAnyException();
 
-        measure(system, List.of(CLOSED, OPEN));
+        final PeerTrial trial = measure(system, List.of(CLOSED, OPEN));
+
+        // This bound holds on every machine: only nodes that bypass the relays can commit within a round trip.
+        assertThat(Objects.requireNonNull(trial.loads().get(1).latency()).p50Ns() / 1e6)
+                .isGreaterThan(2 * OPEN.delayMs());
     }
 
     @Test
@@ -69,26 +74,14 @@ final class AdapterTest {
     }
 
     private PeerTrial measure(final PeerSystem system, final List<PeerLoad> loads) throws Exception {
-        final Path own = folder.resolve(system.name());
-        for (final String name : List.of("data", "buffers", "hlog", "nodes")) {
-            Files.createDirectories(own.resolve(name));
+        final PeersPlan plan = new PeersPlan(List.of(system.name()), true, 3, 2, 1, loads, 1, 1, 1);
+        final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system.name());
+        final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
+        final PeerTrial trial;
+        try (PeerRounds rounds = new PeerRounds(plan, directory, folder, progress)) {
+            trial = rounds.run(Map.of(system.name(), System.getProperty("java.class.path")), soFar -> {})
+                    .get(0);
         }
-        final TrialPlan plan = new TrialPlan(
-                system.name(),
-                1,
-                3,
-                2,
-                true,
-                loads,
-                1,
-                0.5,
-                1,
-                own.resolve("data").toString(),
-                own.resolve("buffers").toString(),
-                own.toString());
-
-        final PeerTrial trial =
-                Trial.run(plan, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
 
         assertThat(trial.failure()).isNull();
         assertThat(trial.loads()).extracting(LoadFigures::load).isEqualTo(loads);

@@ -37,7 +37,7 @@ public final class DelayRelay implements AutoCloseable {
 
     private final ServerSocket listener;
     private final InetSocketAddress target;
-    private final long delayNs;
+    private volatile long delayNs;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
     /** Bytes on their way. An empty chunk is the end of the stream. */
@@ -58,6 +58,11 @@ public final class DelayRelay implements AutoCloseable {
                 delayNs);
         Daemons.start("relay-accept", relay::accept);
         return relay;
+    }
+
+    /** Changes the delay of the bytes that arrive from now on. */
+    public void delayNs(final long newDelayNs) {
+        delayNs = newDelayNs;
     }
 
     private void accept() {

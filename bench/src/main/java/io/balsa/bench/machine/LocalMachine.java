@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import one.profiler.AsyncProfilerLoader;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.Nullable;
 
 /** The machine of this process. */
 public final class LocalMachine implements Machine {
@@ -39,7 +37,7 @@ public final class LocalMachine implements Machine {
     private final Map<Path, Path> installed = new HashMap<>();
     private final List<DelayRelay> relays = new ArrayList<>();
     private final ProcessMeter meter = new ProcessMeter();
-    private @Nullable Process pauser;
+    private final ProcessPause pause = new ProcessPause();
     private boolean isClosed;
 
     /** @param place parent of the temporary folder */
@@ -177,25 +175,7 @@ public final class LocalMachine implements Machine {
 
     @Override
     public synchronized void pause(final boolean isPaused) throws IOException {
-        final String pids = processes.values().stream()
-                .filter(ProcessHandle::isAlive)
-                .map(process -> " " + process.pid())
-                .collect(Collectors.joining());
-        if (isPaused && pauser == null && !pids.isEmpty()) {
-            // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its
-            // input ends.
-            pauser = new ProcessBuilder(
-                            "/bin/sh",
-                            "-c",
-                            "trap '' HUP INT TERM PIPE; kill -STOP" + pids + "; echo; read end; kill -CONT" + pids)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            pauser.getInputStream().read();
-        } else if (!isPaused && pauser != null) {
-            pauser.getOutputStream().close();
-            pauser.onExit().join();
-            pauser = null;
-        }
+        pause.set(isPaused, processes.values().stream());
     }
 
     @Override

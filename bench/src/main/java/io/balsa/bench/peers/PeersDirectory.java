@@ -15,11 +15,11 @@ import org.HdrHistogram.Histogram;
  * The files of one comparison with other systems.
  *
  * <pre>
- *   peers.json                 the results, replaced after each trial
+ *   peers.json                 the results, replaced after each turn
  *   env.json                   the environment
  *   hlog/SYSTEM-ROUND-LOAD.hlog   raw latencies
  *   nodes/SYSTEM-ROUND-node-I.log   output of the nodes
- *   trials/SYSTEM-ROUND.json   plan and results of each trial
+ *   trials/SYSTEM-ROUND*       results of each trial; plan and log of each start
  *   report/index.html, report.md   page, and the headline table for a README
  * </pre>
  */

@@ -1,7 +1,10 @@
 package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.trial.PeerLoad;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.Warmup;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The plan of a comparison with other systems.
@@ -13,6 +16,8 @@ import java.util.List;
  * @param rounds number of rounds; every system runs once in each round
  * @param loads loads of each system in each round, in this order
  * @param seconds measured duration of each load
+ * @param starts how often each system is started; the rounds are divided among the starts
+ * @param warmupLimitSeconds longest time of the first warm-up of a start; later warm-ups get half of it
  */
 public record PeersPlan(
         List<String> systems,
@@ -21,14 +26,16 @@ public record PeersPlan(
         int clients,
         int rounds,
         List<PeerLoad> loads,
-        double seconds) {
+        double seconds,
+        int starts,
+        double warmupLimitSeconds) {
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
-    static final double FIRST_WARMUP_SECONDS = 20;
+    private static final double FIRST_WARMUP_SECONDS = 20;
 
-    static final double WARMUP_SECONDS = 1.5;
+    private static final double LEAD_SECONDS = 1.5;
 
     /** Seconds to start a cluster, elect a leader and end a trial. */
-    private static final double START_SECONDS = 6;
+    static final double START_SECONDS = 6;
 
     /** Approximate speed at which a system writes the log for a recovery benchmark. */
     private static final double MEGABYTES_PER_SECOND = 30;
@@ -41,23 +48,53 @@ public record PeersPlan(
         return systems.get(0);
     }
 
-    /** Returns approximately how long it takes to measure one system in one round. */
-    double trialSeconds() {
-        final double writingSeconds =
-                loads.stream().mapToInt(PeerLoad::logMegabytes).sum() / MEGABYTES_PER_SECOND;
-        final int keys = loads.stream()
-                .mapToInt(load -> load.store() == null ? 0 : load.store().keys())
-                .max()
-                .orElse(0);
-        return writingSeconds
-                + keys / KEYS_PER_SECOND
-                + START_SECONDS
-                + 3 * FIRST_WARMUP_SECONDS
-                + loads.size() * (WARMUP_SECONDS + seconds);
+    /** Returns the numbers of the rounds of a start. The first start is 0, and the first round is 1. */
+    List<Integer> roundsOf(final int start) {
+        return IntStream.rangeClosed(start * rounds / starts + 1, (start + 1) * rounds / starts)
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the loads in groups that warm up together. The loads of a group have the same clients and the same delay. */
+    List<List<PeerLoad>> groups() {
+        return loads.stream()
+                .map(load -> loads.stream()
+                        .filter(other -> other.sharesClients(load) && other.delayMs() == load.delayMs())
+                        .toList())
+                .distinct()
+                .toList();
+    }
+
+    /** Starts the warm-up of a group. After the first group, most code is already compiled. */
+    Warmup warmup(final List<PeerLoad> group, final ProcessUse before) {
+        final double share = group.contains(loads.get(0)) ? 1 : 0.5;
+        return new Warmup(share * FIRST_WARMUP_SECONDS, share * warmupLimitSeconds, before);
+    }
+
+    /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */
+    double warmupSeconds(final List<PeerLoad> group) {
+        return group.get(0).kills() && !group.get(0).killsLeader()
+                ? 0
+                : warmup(group, ProcessUse.NONE).plannedSeconds();
+    }
+
+    /** Returns the length of the unmeasured start of each turn. */
+    double leadSeconds() {
+        return Math.min(LEAD_SECONDS, warmupLimitSeconds);
+    }
+
+    /** Returns approximately how long it takes to measure one load on one system once. */
+    double turnSeconds(final PeerLoad load) {
+        final int keys = load.store() != null && load.kills() ? load.store().keys() : 0;
+        return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
     }
 
     /** Returns the approximate duration of the run. */
     public double plannedSeconds() {
-        return rounds * systems.size() * trialSeconds();
+        final double startSeconds = START_SECONDS
+                + groups().stream().mapToDouble(this::warmupSeconds).sum();
+        final double roundSeconds =
+                loads.stream().mapToDouble(this::turnSeconds).sum();
+        return systems.size() * (starts * startSeconds + rounds * roundSeconds);
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param missing requested systems that could not be built
  * @param probes measurements of the disk and the loopback network, before the first trial and after the last
  * @param stalls how long the machine paused threads that were ready to run, measured before the first trial; null in runs of older versions
- * @param trials the trials, in order of time
+ * @param trials the trials, in the order of the rounds
  */
 public record PeersRecord(
         int schemaVersion,
@@ -41,6 +41,10 @@ public record PeersRecord(
             new Schema<>(PeersRecord.class, "run beside peers", SCHEMA_VERSION, fields -> {
                 if (!fields.has("stalls")) {
                     fields.putNull("stalls");
+                }
+                if (fields.at("/plan") instanceof ObjectNode older) {
+                    older.putIfAbsent("starts", older.get("rounds"));
+                    older.putIfAbsent("warmupLimitSeconds", older.numberNode(0));
                 }
                 fields.at("/plan/loads").forEach(PeersRecord::upgradeLoad);
                 fields.at("/trials").forEach(PeersRecord::upgradeTrial);
@@ -64,6 +68,7 @@ public record PeersRecord(
     private static void upgradeLoad(final JsonNode load) {
         if (load instanceof ObjectNode fields) {
             fields.putIfAbsent("logMegabytes", fields.numberNode(0));
+            fields.putIfAbsent("delayMs", fields.numberNode(0));
             fields.putIfAbsent("store", fields.nullNode());
         }
     }

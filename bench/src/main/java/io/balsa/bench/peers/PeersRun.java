@@ -2,11 +2,10 @@ package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.PeersRecord.Missing;
 import io.balsa.bench.peers.trial.PeerTrial;
-import io.balsa.bench.peers.trial.TrialPlan;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
-import io.balsa.compare.fork.FairOrder;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.result.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,17 +14,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs every system once in each round. A system that cannot be built is reported and left out. If a system fails in one
- * round, it still runs in the next round.
- *
- * <p>Each turn has a new cluster. Other systems cannot rest between turns: they poll while idle, and time out when they are paused.
- *
- * <p>Threading: one thread. Ctrl-C ends the trial, kills its nodes and deletes their data.
+ * Builds the adapters, probes the machine, and saves the results of {@link PeerRounds}. A system that cannot be built is reported and left
+ * out. Threading: one thread.
  */
 public final class PeersRun {
     private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(3);
@@ -38,7 +32,7 @@ public final class PeersRun {
     private final String startedAt;
     private final List<Missing> missing = new ArrayList<>();
     private final List<MachineProbe> probes = new ArrayList<>();
-    private final List<PeerTrial> trials = new ArrayList<>();
+    private List<PeerTrial> trials = List.of();
     private StallProbe.@Nullable Stalls stalls;
 
     /** Creates a run; {@link #execute} starts it. */
@@ -64,26 +58,20 @@ public final class PeersRun {
      */
     public void execute(final Path place) throws IOException, InterruptedException {
         final Map<String, String> classPaths = classPaths();
-        final TrialProcess process = new TrialProcess(directory, progress);
-        final PeerFolders folders = new PeerFolders(place);
-        final Thread hook = new Thread(() -> end(process, folders), "bench-peers-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
-        progress.phase("busy cores", STALL_NS / 1e9);
-        stalls = StallProbe.run(folders.disk(), STALL_NS);
-        probe("before", folders.disk());
-        final FairOrder<String> order = new FairOrder<>(new Random());
-        for (int round = 1; round <= plan.rounds(); round++) {
-            for (final String system : order.next(plan.systems())) {
-                final String classPath = classPaths.get(system);
-                if (classPath != null) {
-                    takeTurn(process, system, round, classPath, folders);
-                }
-            }
+        try (PeerRounds rounds = new PeerRounds(plan, directory, place, progress)) {
+            progress.phase("busy cores", STALL_NS / 1e9);
+            stalls = StallProbe.run(rounds.disk(), STALL_NS);
+            probe("before", rounds.disk());
+            rounds.run(classPaths, soFar -> {
+                trials = soFar;
+                save();
+            });
+            probe("after", rounds.disk());
         }
-        probe("after", folders.disk());
+        for (final PeerTrial trial : trials) {
+            Json.write(directory.path().resolve("trials/" + trial.system() + "-" + trial.round() + ".json"), trial);
+        }
         progress.finish();
-        Runtime.getRuntime().removeShutdownHook(hook);
-        folders.close();
     }
 
     private Map<String, String> classPaths() throws InterruptedException {
@@ -97,38 +85,6 @@ public final class PeersRun {
             }
         }
         return classPaths;
-    }
-
-    private void takeTurn(
-            final TrialProcess process,
-            final String system,
-            final int round,
-            final String classPath,
-            final PeerFolders folders)
-            throws IOException, InterruptedException {
-        progress.phase("round %d of %d: %s".formatted(round, plan.rounds(), system), plan.trialSeconds());
-        final String key = system + "-" + round;
-        final PeerTrial trial = process.run(
-                new TrialPlan(
-                        system,
-                        round,
-                        plan.nodes(),
-                        plan.clients(),
-                        plan.durable(),
-                        plan.loads(),
-                        PeersPlan.FIRST_WARMUP_SECONDS,
-                        PeersPlan.WARMUP_SECONDS,
-                        plan.seconds(),
-                        folders.data(key).toString(),
-                        folders.buffers(key).toString(),
-                        directory.path().toAbsolutePath().toString()),
-                classPath);
-        folders.clear(key);
-        trials.add(trial);
-        if (trial.failure() != null) {
-            progress.result(system + " failed: " + trial.failure());
-        }
-        save();
     }
 
     private void probe(final String name, final Path place) throws IOException, InterruptedException {
@@ -147,15 +103,5 @@ public final class PeersRun {
                 List.copyOf(probes),
                 stalls,
                 List.copyOf(trials)));
-    }
-
-    private static void end(final TrialProcess process, final PeerFolders folders) {
-        process.close();
-        try {
-            folders.close();
-        } catch (final IOException e) {
-            // Ignore the error: the next run in the same directory deletes the folders.
-            return;
-        }
     }
 }

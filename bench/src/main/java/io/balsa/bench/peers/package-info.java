@@ -1,12 +1,13 @@
 /**
- * Compares Balsa with other replicated systems, on one machine. The systems take turns. A <em>trial</em> starts and measures one system
- * once.
+ * Compares Balsa with other replicated systems, on one machine. The systems take turns. A <em>trial</em> measures one system
+ * in one round.
  *
  * <pre>
- *   {@link io.balsa.bench.peers.PeersRun}          the rounds; each one starts and measures every system once
+ *   {@link io.balsa.bench.peers.PeersRun}          builds the adapters, probes the machine, saves the results
  *     {@link io.balsa.bench.peers.PeersPlan}       the plan of a run
  *     {@link io.balsa.bench.peers.PeerModules}     adapters of other systems in the folder peers/, built when needed
- *     TrialProcess                                 one system in one round
+ *     {@link io.balsa.bench.peers.PeerRounds}      starts, warm-ups and rounds, on {@link io.balsa.bench.turns.TurnEngine}
+ *     TrialProcess                                 one start of a system
  *       trial/                                     its process: starts the nodes, sends the loads, measures
  *         system/                                  interfaces of an adapter
  *         balsa/                                   the adapter for Balsa

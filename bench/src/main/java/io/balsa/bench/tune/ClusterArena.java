@@ -42,6 +42,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private final RunDirectory files;
     private final ClusterTurns turns;
     private final Map<String, String> failures = new HashMap<>();
+    private boolean isFirstCold;
     private int ratePerSecond;
     private int order;
 
@@ -75,13 +76,18 @@ final class ClusterArena implements Arena, AutoCloseable {
     double capacity(final Candidate base) throws IOException, InterruptedException {
         final LoadSpec closed = load.closed("capacity");
         turns.start(List.of(arm(closed.name(), base)));
-        turns.warmUp(List.of(closed));
+        isFirstCold = turns.warmUp(List.of(closed)).values().stream().anyMatch(warmup -> warmup.remark() != null);
         final Turn turn =
                 turns.round(arm -> arm.measure(closed, files).sustained()).get(closed.name());
         if (turn == null) {
             throw new IllegalStateException(failures.get(closed.name()));
         }
         return turn.sent().commandsPerSecond();
+    }
+
+    /** Returns whether the warm-up of {@link #capacity} reached its limit. */
+    boolean isFirstCold() {
+        return isFirstCold;
     }
 
     /** Sets the rate of all open loops. */

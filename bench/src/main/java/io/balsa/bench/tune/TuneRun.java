@@ -106,6 +106,13 @@ public final class TuneRun {
                     from.name(), load.seconds() + ClusterArena.OVERHEAD_SECONDS);
             final int rate = rateFor(arena.capacity(Candidate.unchanged(from.name())));
             arena.keepRate(rate);
+            if (arena.isFirstCold()) {
+                out.println(
+                        "warning: the first cluster did not get warm, so this search will partly measure the compiler; "
+                                + (from.settings().number(BenchSetting.WARMUP_LIMIT_SECONDS) > 0
+                                        ? "raise " + BenchSetting.WARMUP_LIMIT_SECONDS.key()
+                                        : "raise --minutes (two cores need about 60)"));
+            }
             final double overheadSeconds = Math.max(1, silent.elapsedSeconds() - load.seconds() + load.openSeconds());
             final TunePlan plan = TunePlan.of(
                     SECONDS_PER_MINUTE * request.minutes() - silent.elapsedSeconds(), load.seconds() + overheadSeconds);

@@ -31,7 +31,7 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** One start of an arm: its nodes and its client. Use it only within {@link ClusterTurns#round}. */
-public final class StartedArm {
+public final class StartedArm implements TurnEngine.Participant {
     /** The time of a command outside the leader's stages: in the client, in the gateway, and between them. */
     private static final String OUTSIDE = "client and gateway";
 
@@ -62,9 +62,24 @@ public final class StartedArm {
         watch = cluster.watch();
     }
 
-    /** Returns the name of the arm. */
+    @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public void pause(final boolean isPaused) throws IOException {
+        cluster.pause(isPaused);
+    }
+
+    @Override
+    public void check() throws IOException {
+        cluster.check();
+    }
+
+    @Override
+    public ProcessUse use() throws IOException {
+        return cluster.use();
     }
 
     /** Returns the nodes. */
@@ -143,7 +158,8 @@ public final class StartedArm {
         return stages;
     }
 
-    void close() {
+    @Override
+    public void close() {
         CloseHelper.closeAll(watch, cluster);
     }
 }

@@ -3,7 +3,8 @@
  * each cluster. Changes in the speed of the machine then affect all clusters alike.
  *
  * <pre>
- *   {@link io.balsa.bench.turns.ClusterTurns}     starts the clusters, warms them up, and runs the rounds
+ *   {@link io.balsa.bench.turns.TurnEngine}       starts clusters of any system, warms them up, and runs the rounds
+ *   {@link io.balsa.bench.turns.ClusterTurns}     the engine for Balsa under the workload of a profile
  *     {@link io.balsa.bench.turns.StartedArm}     one start of a {@link io.balsa.bench.turns.ClusterArm}: nodes and client
  *       run.LoadProcesses       the client's JVM, with the classes of the arm
  * </pre>

@@ -19,8 +19,8 @@ final class BalsaNode {
                 .clusterId(BalsaSystem.CLUSTER_ID)
                 .nodeId(node + 1)
                 .members(IntStream.range(0, setup.nodes())
-                        .mapToObj(i -> Member.parse((i + 1) + "=" + setup.address(i, BalsaSystem.PEER_PORT) + ":"
-                                + setup.port(i, BalsaSystem.CLIENT_PORT)))
+                        .mapToObj(i -> Member.parse((i + 1) + "=" + setup.addressFor(node, i, BalsaSystem.PEER_PORT)
+                                + ":" + setup.port(i, BalsaSystem.CLIENT_PORT)))
                         .toArray(Member[]::new))
                 .dataDirectory(setup.data(node))
                 .set(

@@ -16,14 +16,22 @@ import java.util.stream.IntStream;
  * @param clients number of clients that are open at the same time
  * @param durable whether a node syncs a command to its disk before it acknowledges the command. If false, the folder is in memory, and nothing is
  *     synced to a disk.
- * @param killsNodes whether nodes will be killed. If so, the election timeout is {@link #ELECTION_TIMEOUT_MS}. Otherwise each system uses its default
- *     timeout.
+ * @param killsNodes whether nodes will be killed. If so, the election timeout is {@link #ELECTION_TIMEOUT_MS}. Otherwise the cluster must keep its
+ *     leader and its sessions when all its processes rest for {@link #LONGEST_REST}.
+ * @param hasRelays whether the traffic between nodes passes relays that delay it
  * @param folder empty folder for the data of all nodes
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
- * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node
+ * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node and as many for its relays
  */
 public record PeerSetup(
-        int nodes, int clients, boolean durable, boolean killsNodes, Path folder, Path buffers, int firstPort) {
+        int nodes,
+        int clients,
+        boolean durable,
+        boolean killsNodes,
+        boolean hasRelays,
+        Path folder,
+        Path buffers,
+        int firstPort) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -32,6 +40,9 @@ public record PeerSetup(
 
     /** Longest time for a client to find a leader. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(90);
+
+    /** Longest time for which nodes and clients are stopped with SIGSTOP, while other systems have their turns. */
+    public static final Duration LONGEST_REST = Duration.ofHours(6);
 
     /** Number of ports of each node. */
     public static final int PORTS_PER_NODE = 10;
@@ -45,9 +56,10 @@ public record PeerSetup(
             final int clients,
             final boolean durable,
             final boolean killsNodes,
+            final boolean hasRelays,
             final Path folder,
             final Path buffers) {
-        final int count = nodes * PORTS_PER_NODE;
+        final int count = (hasRelays ? 2 : 1) * nodes * PORTS_PER_NODE;
         // Each process starts its search at a different block of ports. Otherwise, runs that start at the same moment
         // would choose the same ports.
         int first = LOWEST_PORT + (int) (ProcessHandle.current().pid() % PLACES) * PORTS_PER_NODE;
@@ -55,7 +67,7 @@ public record PeerSetup(
             final List<Integer> ports = FreePorts.find(first, count);
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
-                return new PeerSetup(nodes, clients, durable, killsNodes, folder, buffers, ports.get(0));
+                return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0));
             }
             first = ports.get(count - 1);
         }
@@ -79,6 +91,16 @@ public record PeerSetup(
         return firstPort + node * PORTS_PER_NODE + number;
     }
 
+    /** Returns the port through which other nodes reach {@link #port}, with TCP or UDP. Clients do not use it. */
+    public int linkPort(final int node, final int number) {
+        return port(hasRelays ? nodes + node : node, number);
+    }
+
+    /** Returns an address for the member list of the node {@code self}: where it listens, or how it reaches another node. */
+    public String addressFor(final int self, final int node, final int number) {
+        return self == node ? address(node, number) : HOST + ":" + linkPort(node, number);
+    }
+
     /** Returns the address of a port. */
     public String address(final int node, final int number) {
         return HOST + ":" + port(node, number);
@@ -91,7 +113,7 @@ public record PeerSetup(
 
     /** Returns a setup with the same ports, whose data is in a subfolder. */
     public PeerSetup in(final String name) {
-        return new PeerSetup(nodes, clients, durable, killsNodes, folder.resolve(name), buffers, firstPort);
+        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder.resolve(name), buffers, firstPort);
     }
 
     /** Returns the folder of a node's data. */
@@ -114,6 +136,7 @@ public record PeerSetup(
                         Integer.toString(clients),
                         Boolean.toString(durable),
                         Boolean.toString(killsNodes),
+                        Boolean.toString(hasRelays),
                         folder.toString(),
                         buffers.toString(),
                         Integer.toString(firstPort)));
@@ -128,8 +151,9 @@ public record PeerSetup(
                 Integer.parseInt(arguments[2]),
                 Boolean.parseBoolean(arguments[3]),
                 Boolean.parseBoolean(arguments[4]),
-                Path.of(arguments[5]),
+                Boolean.parseBoolean(arguments[5]),
                 Path.of(arguments[6]),
-                Integer.parseInt(arguments[7]));
+                Path.of(arguments[7]),
+                Integer.parseInt(arguments[8]));
     }
 }

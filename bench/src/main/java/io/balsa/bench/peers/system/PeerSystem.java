@@ -26,7 +26,7 @@ public interface PeerSystem {
 
     /**
      * Returns the command that runs a node until it is killed. At its first start, the node has an empty folder, and creates the cluster
-     * together with the other nodes.
+     * together with the other nodes. It must reach them through {@link PeerSetup#linkPort}.
      *
      * @param node zero-based number of the node
      */

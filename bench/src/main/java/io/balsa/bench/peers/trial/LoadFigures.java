@@ -44,4 +44,26 @@ public record LoadFigures(
         LatencyHistogram.record(once, recoveryNs);
         return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null);
     }
+
+    /** Returns the results in one line. */
+    public String words() {
+        if (load.kills()) {
+            return latency == null
+                    ? String.valueOf(failure)
+                    : "%s, next answer after %,.0f ms"
+                            .formatted(
+                                    load.killsLeader() ? "leader killed" : "all nodes started again",
+                                    latency.maxNs() / 1e6);
+        }
+        return "%s: %,.0f/s, %s%.1f us of node CPU time per command%s"
+                .formatted(
+                        load.words(),
+                        commandsPerSecond,
+                        latency == null
+                                ? ""
+                                : "p50 %,.0f us, p99 %,.0f us, "
+                                        .formatted(latency.p50Ns() / 1e3, latency.p99Ns() / 1e3),
+                        nodeMicrosPerCommand,
+                        failure == null ? "" : "; " + failure);
+    }
 }

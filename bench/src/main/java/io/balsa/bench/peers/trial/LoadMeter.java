@@ -11,8 +11,6 @@ import io.balsa.bench.load.Pacer;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.ProcessorTime;
-import io.balsa.bench.probe.Warmup;
-import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.bench.stats.LatencyTrack;
@@ -28,65 +26,29 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
-import org.jspecify.annotations.Nullable;
 
-/** Warms up and runs loads on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
+/** Runs loads on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
 final class LoadMeter {
     private static final double NS_PER_SECOND = 1e9;
     private static final double NS_PER_US = 1e3;
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Limit of a warm-up, as a multiple of its shortest length. Some systems never shorten their log, so it must not be high. */
-    private static final int WARMUP_EXTENSION = 5;
 
     private final NodeProcesses nodes;
     private final TrialPlan plan;
-    private @Nullable WarmupRecord warmedUp;
+    private final List<ReusedPort> ports;
 
-    LoadMeter(final NodeProcesses nodes, final TrialPlan plan) {
+    LoadMeter(final NodeProcesses nodes, final TrialPlan plan, final List<PeerClient> clients) {
         this.nodes = nodes;
         this.plan = plan;
+        ports = ports(clients);
     }
 
     /** The number of answered commands and the processor times, at one moment. */
     private record Reading(
             long completed, long nodesNs, long clientNs, ProcessUse all, Optional<ProcessorTime> machine) {}
-
-    /**
-     * Runs loads until the compilers and the rate have settled, and then measures each load that kills no node. The compiler works again
-     * when the load changes or a client connects. So each slice of the warm-up has all loads, and the measurement keeps the clients.
-     *
-     * @throws IOException if the latencies cannot be written
-     */
-    void run(final List<PeerLoad> loads, final List<PeerClient> clients, final Consumer<LoadFigures> results)
-            throws IOException, InterruptedException {
-        final List<ReusedPort> ports = ports(clients);
-        final double leastSeconds = plan.firstWarmupSeconds() / (warmedUp == null ? 1 : 2);
-        final Warmup warmup = new Warmup(leastSeconds, WARMUP_EXTENSION * leastSeconds, nodes.useWithClient());
-        while (!warmup.isOver()) {
-            final double rates = loads.stream()
-                    .mapToDouble(load -> send(load, ports, warmup.sliceSeconds() / loads.size()))
-                    .sum();
-            warmup.onSlice(rates, nodes.useWithClient());
-        }
-        if (warmedUp == null || warmup.result().remark() != null) {
-            warmedUp = warmup.result();
-        }
-        for (final PeerLoad load : loads) {
-            if (!load.kills()) {
-                results.accept(measure(load, ports));
-            }
-        }
-    }
-
-    /** Returns the first warm-up, which began with cold code, or a later one that did not settle; null if none has run. */
-    @Nullable
-    WarmupRecord warmup() {
-        return warmedUp;
-    }
 
     private static LoadWindow window(final double leadSeconds, final double seconds) {
         return LoadWindow.of(
@@ -97,7 +59,7 @@ final class LoadMeter {
     }
 
     /** Runs a load without recording it, and returns its rate. */
-    private static double send(final PeerLoad load, final List<ReusedPort> ports, final double seconds) {
+    double send(final PeerLoad load, final double seconds) {
         final LoadWindow window = window(seconds / 5, seconds * 4 / 5);
         final List<Pacer> pacers = new ArrayList<>();
         try {
@@ -107,8 +69,7 @@ final class LoadMeter {
         }
     }
 
-    private LoadFigures measure(final PeerLoad load, final List<ReusedPort> ports)
-            throws IOException, InterruptedException {
+    LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
         final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
@@ -119,7 +80,7 @@ final class LoadMeter {
             final Reading before = read(generator);
             await(result, window.endNs());
             final Reading after = read(generator);
-            return figures(load, result.get(), before, after, plan.key() + "-" + load.key());
+            return figures(load, result.get(), before, after, plan.system() + "-" + round + "-" + load.key());
         } catch (final ExecutionException e) {
             throw new IllegalStateException("the load failed: load=" + load.key() + ", cause=" + e.getCause(), e);
         } finally {

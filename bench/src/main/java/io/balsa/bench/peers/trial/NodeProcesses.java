@@ -82,6 +82,13 @@ final class NodeProcesses implements AutoCloseable {
         return kilobytes << 10;
     }
 
+    /** Fails if a node has ended. The other nodes would continue with less work. */
+    void check() {
+        if (!processes.stream().allMatch(Process::isAlive)) {
+            throw new IllegalStateException("a node ended");
+        }
+    }
+
     /** Kills a node, to simulate a crash. */
     void kill(final int node) {
         processes.get(node).destroyForcibly();

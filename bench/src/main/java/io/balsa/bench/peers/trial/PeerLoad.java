@@ -2,7 +2,9 @@ package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.compare.report.Format;
+import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     the load measures only the time from the restart until a command is answered.
  * @param store what the load does in a key-value store; null if the load sends plain commands. Each value in the store has
  *     {@code commandBytes} bytes.
+ * @param delayMs one-way delay between nodes
  */
 public record PeerLoad(
         int outstanding,
@@ -24,33 +27,44 @@ public record PeerLoad(
         int commandBytes,
         boolean killsLeader,
         int logMegabytes,
-        @Nullable StoreLoad store) {
+        @Nullable StoreLoad store,
+        double delayMs) {
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
     /** Returns a closed loop. */
     public static PeerLoad closed(final int outstanding, final int commandBytes) {
-        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null);
+        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, 0);
     }
 
     /** Returns an open loop. */
     public static PeerLoad open(final int ratePerSecond, final int commandBytes) {
-        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null);
+        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0);
     }
 
     /** Returns a workload with a fixed rate, during which the leader is killed. */
     public static PeerLoad failover(final int commandBytes) {
-        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null);
+        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null, 0);
     }
 
     /** Returns a workload that writes {@code logMegabytes} to the log in a closed loop, and then kills and restarts all nodes. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
-        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null);
+        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null, 0);
     }
 
     /** Returns a closed loop on a key-value store. */
     public static PeerLoad onStore(final StoreLoad store, final int outstanding, final int valueBytes) {
-        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store);
+        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0);
+    }
+
+    /** Returns this load with another delay between nodes. */
+    public PeerLoad delayed(final double ms) {
+        return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms);
+    }
+
+    /** Returns whether the same clients can send both loads. */
+    public boolean sharesClients(final PeerLoad other) {
+        return commandBytes == other.commandBytes && Objects.equals(store, other.store);
     }
 
     /**
@@ -58,6 +72,14 @@ public record PeerLoad(
      * it.
      */
     public String key() {
+        return plainKey() + (delayMs > 0 ? "-" + delayText() + "ms" : "");
+    }
+
+    private String delayText() {
+        return BigDecimal.valueOf(delayMs).stripTrailingZeros().toPlainString();
+    }
+
+    private String plainKey() {
         if (store != null) {
             return store.key();
         }
@@ -70,6 +92,10 @@ public record PeerLoad(
 
     /** Returns a description of the load. */
     public String words() {
+        return plainWords() + (delayMs > 0 ? ", " + delayText() + " ms apart" : "");
+    }
+
+    private String plainWords() {
         if (store != null) {
             return store.words();
         }

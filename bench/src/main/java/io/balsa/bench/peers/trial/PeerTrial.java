@@ -1,7 +1,6 @@
 package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.probe.WarmupRecord;
-import io.balsa.compare.result.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param round number of the round; the first round is 1
  * @param failure why some loads are missing, or null
  * @param loads the loads that ran, in order
- * @param warmup the warm-up before the loads; null if there was none, and in older runs
+ * @param warmup the warm-up before the loads; null if there was none, in later rounds of a start, and in older runs
  */
 public record PeerTrial(
         String system,
@@ -21,7 +20,4 @@ public record PeerTrial(
         int round,
         @Nullable String failure,
         List<LoadFigures> loads,
-        @Nullable WarmupRecord warmup) {
-    /** The JSON format of this record. */
-    public static final Schema<PeerTrial> SCHEMA = new Schema<>(PeerTrial.class, "record of a trial", 1);
-}
+        @Nullable WarmupRecord warmup) {}

@@ -1,41 +1,90 @@
 package io.balsa.bench.peers.trial;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreSystem;
-import io.balsa.bench.stats.LatencySummary;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.result.Json;
+import io.balsa.compare.result.Schema;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Main class of the process of one trial. It prints one line for each load. */
+/**
+ * Main class of the process that owns the nodes and the clients of one system. It reads a {@link Request} from each line of its input, and
+ * prints a {@link Reply}. It ends after a failure, or when its input ends.
+ */
 public final class Trial {
-    private static final double NS_PER_US = 1e3;
-    private static final double NS_PER_MS = 1e6;
+    private static final double FIRST_LOAD_SECONDS = 1;
 
     private final TrialPlan plan;
-    private final PrintStream out;
-    private final List<LoadFigures> loads = new ArrayList<>();
-    private final NodeProcesses nodes = new NodeProcesses();
-    private final LoadMeter meter;
+    private final PeerSystem system;
+    private final NodeProcesses nodes;
+    private final PeerSetup setup;
+    private final NodeLinks links;
+    private final Path logs;
+    private @Nullable Connected connected;
 
-    private Trial(final TrialPlan plan, final PrintStream out) {
-        this.plan = plan;
-        this.out = out;
-        meter = new LoadMeter(nodes, plan);
+    /**
+     * One turn under one load.
+     *
+     * @param round number of the round to measure; 0 to warm up
+     * @param warmupSeconds length of the load if it warms up
+     */
+    public record Request(PeerLoad load, int round, double warmupSeconds) {
+        static final Schema<Request> SCHEMA = new Schema<>(Request.class, "request to a trial", 1);
     }
 
     /**
-     * Runs a plan and then exits, even after an error. The explicit exit is needed because the clients of some systems leave threads
+     * The result of a request. The first reply has no request: it reports that the cluster has started.
+     *
+     * @param use what nodes and clients have used so far
+     * @param warmupRate commands per second, if the request was to warm up
+     * @param figures the results, if the request was to measure
+     */
+    public record Reply(
+            String title,
+            @Nullable String failure,
+            ProcessUse use,
+            double warmupRate,
+            @Nullable LoadFigures figures) {
+        /** The JSON format of this record. */
+        public static final Schema<Reply> SCHEMA = new Schema<>(Reply.class, "reply of a trial", 1);
+    }
+
+    private record Connected(PeerLoad load, List<PeerClient> clients, LoadMeter meter) {}
+
+    private Trial(final TrialPlan plan, final PeerSystem system, final NodeProcesses nodes) throws IOException {
+        this.plan = plan;
+        this.system = system;
+        this.nodes = nodes;
+        logs = Path.of(plan.output(), "nodes");
+        setup = PeerSetup.withFreePorts(
+                plan.nodes(),
+                plan.clients(),
+                plan.durable(),
+                plan.loads().stream().anyMatch(PeerLoad::kills),
+                plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
+                Path.of(plan.folder()),
+                Path.of(plan.buffers()));
+        links = new NodeLinks(setup);
+    }
+
+    /**
+     * Serves requests and then exits, even after an error. The explicit exit is needed because the clients of some systems leave threads
      * running.
      *
-     * @param arguments two paths: the file that contains the plan, and the file for the results
+     * @param arguments the file that contains the plan
      */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
@@ -44,27 +93,17 @@ public final class Trial {
             Runtime.getRuntime().halt(1);
         });
         final TrialPlan plan = Json.read(Path.of(arguments[0]), TrialPlan.SCHEMA);
-        Json.write(Path.of(arguments[1]), run(plan, System.out));
-        Runtime.getRuntime().halt(0);
-    }
-
-    /**
-     * Runs a plan in this process.
-     *
-     * @return the results, even if the system failed
-     * @throws InterruptedException if the thread is interrupted
-     */
-    public static PeerTrial run(final TrialPlan plan, final PrintStream out) throws InterruptedException {
-        final PeerSystem system = find(plan.system());
-        final String title;
-        try {
-            title = system.title();
-        } catch (final IllegalStateException e) {
-            return new PeerTrial(plan.system(), plan.system(), plan.round(), e.getMessage(), List.of(), null);
+        final PrintStream replies = new PrintStream(System.out, true, UTF_8);
+        System.setOut(System.err);
+        try (NodeProcesses nodes = new NodeProcesses()) {
+            Runtime.getRuntime().addShutdownHook(new Thread(nodes::close, "end-nodes"));
+            try {
+                new Trial(plan, find(plan.system()), nodes).serve(replies);
+            } catch (final IOException | RuntimeException e) {
+                replies.println(Json.line(new Reply(plan.system(), nodes.explain(e), ProcessUse.NONE, 0, null)));
+            }
         }
-        final Trial trial = new Trial(plan, out);
-        return new PeerTrial(
-                plan.system(), title, plan.round(), trial.measure(system), trial.loads, trial.meter.warmup());
+        Runtime.getRuntime().halt(0);
     }
 
     private static PeerSystem find(final String name) {
@@ -76,92 +115,74 @@ public final class Trial {
         throw new IllegalArgumentException("no such system on the class path: name=" + name);
     }
 
-    /** Measures a system. Returns the error, or null if there was none. */
-    private @Nullable String measure(final PeerSystem system) throws InterruptedException {
-        final Thread hook = new Thread(nodes::close, "end-nodes");
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
-            runLoads(system);
-            return null;
-        } catch (final IOException | RuntimeException e) {
-            return nodes.explain(e);
-        } finally {
-            nodes.close();
-            removeHook(hook);
+    private void serve(final PrintStream replies) throws IOException, InterruptedException {
+        final String title = system.title();
+        final PeerLoad first = plan.loads().get(0);
+        start(setup, first);
+        if (!first.kills()) {
+            // A cluster must not rest in the middle of its first election.
+            meter(first).send(first, FIRST_LOAD_SECONDS);
         }
-    }
-
-    private void runLoads(final PeerSystem system) throws IOException, InterruptedException {
-        final Path output = Path.of(plan.output());
-        final PeerSetup setup = PeerSetup.withFreePorts(
-                plan.nodes(),
-                plan.clients(),
-                plan.durable(),
-                plan.loads().stream().anyMatch(PeerLoad::kills),
-                Path.of(plan.folder()),
-                Path.of(plan.buffers()));
-        nodes.start(system, setup, output.resolve("nodes"), plan.key());
-        if (system instanceof StoreSystem store && plan.loads().get(0).store() != null) {
-            new StoreMeter(store, nodes, plan).run(setup, meter, this::report);
-            return;
-        }
-        for (int next = 0; next < plan.loads().size(); ) {
-            final PeerLoad first = plan.loads().get(next);
-            final List<PeerLoad> group = first.kills()
-                    ? List.of(first)
-                    : plan.loads().stream()
-                            .skip(next)
-                            .takeWhile(load -> !load.kills() && load.commandBytes() == first.commandBytes())
-                            .toList();
-            next += group.size();
-            if (first.logMegabytes() > 0) {
-                report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(first));
-            } else if (!first.killsLeader() || meter.warmup() == null) {
-                try (OpenClients clients = new OpenClients(system, setup, first.commandBytes())) {
-                    meter.run(group, clients.all(), this::report);
-                }
+        replies.println(Json.line(new Reply(title, null, nodes.useWithClient(), 0, null)));
+        final BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+            final Request request = Json.parse(line, Request.SCHEMA, "standard input");
+            final PeerLoad load = request.load();
+            links.delayMs(load.delayMs());
+            final double rate = request.round() == 0 ? meter(load).send(load, request.warmupSeconds()) : 0;
+            final LoadFigures figures = request.round() == 0 ? null : measure(load, request.round());
+            if (!load.kills()) {
+                nodes.check();
             }
-            if (first.killsLeader()) {
-                try (OpenClients clients = new OpenClients(system, setup, first.commandBytes())) {
-                    report(new FailoverMeter(nodes, clients.all().get(0)).run(first, plan.warmupSeconds()));
-                }
+            replies.println(Json.line(new Reply(title, null, nodes.useWithClient(), rate, figures)));
+        }
+    }
+
+    private void start(final PeerSetup cluster, final PeerLoad load) throws IOException {
+        nodes.start(system, cluster, logs, plan.key());
+        if (system instanceof StoreSystem store && load.store() != null) {
+            store.fill(cluster, load.store().keys(), load.commandBytes());
+        }
+    }
+
+    /** Keeps the clients for as long as possible, because the compiler works again when a client connects. */
+    private LoadMeter meter(final PeerLoad load) throws InterruptedException {
+        if (connected == null || !connected.load().sharesClients(load)) {
+            disconnect();
+            final List<PeerClient> clients = system instanceof StoreSystem store && load.store() != null
+                    ? List.of(store.connect(setup, load.store(), load.commandBytes()))
+                    : new OpenClients(system, setup, load.commandBytes()).all();
+            connected = new Connected(load, clients, new LoadMeter(nodes, plan, clients));
+        }
+        return connected.meter();
+    }
+
+    private void disconnect() {
+        if (connected != null) {
+            connected.clients().forEach(PeerClient::close);
+            connected = null;
+        }
+    }
+
+    private LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        if (!load.kills()) {
+            return meter(load).measure(load, round);
+        }
+        disconnect();
+        if (load.killsLeader()) {
+            try (OpenClients clients = new OpenClients(system, setup, load.commandBytes())) {
+                return new FailoverMeter(nodes, clients.all().get(0)).run(load, plan.warmupSeconds());
             }
         }
-    }
-
-    private void report(final LoadFigures figures) {
-        loads.add(figures);
-        out.println(words(figures));
-    }
-
-    private static void removeHook(final Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (final IllegalStateException e) {
-            // The process is already shutting down, and the shutdown hook is running.
-            return;
+        PeerSetup cluster = setup;
+        if (load.store() != null) {
+            // Use a new cluster. A faster system has written more during the earlier loads,
+            // and so would have more to recover.
+            cluster = setup.in(load.key());
+            nodes.killAll();
+            FileTree.delete(cluster.folder());
+            start(cluster, load);
         }
-    }
-
-    private static String words(final LoadFigures figures) {
-        final LatencySummary latency = figures.latency();
-        if (figures.load().kills()) {
-            return latency == null
-                    ? String.valueOf(figures.failure())
-                    : "%s, next answer after %,.0f ms"
-                            .formatted(
-                                    figures.load().killsLeader() ? "leader killed" : "all nodes started again",
-                                    latency.maxNs() / NS_PER_MS);
-        }
-        return "%s: %,.0f/s, %s%.1f us of node CPU time per command%s"
-                .formatted(
-                        figures.load().words(),
-                        figures.commandsPerSecond(),
-                        latency == null
-                                ? ""
-                                : "p50 %,.0f us, p99 %,.0f us, "
-                                        .formatted(latency.p50Ns() / NS_PER_US, latency.p99Ns() / NS_PER_US),
-                        figures.nodeMicrosPerCommand(),
-                        figures.failure() == null ? "" : "; " + figures.failure());
+        return new RecoveryMeter(system, cluster, nodes, logs, plan.key()).run(load);
     }
 }

@@ -4,14 +4,13 @@ import io.balsa.compare.result.Schema;
 import java.util.List;
 
 /**
- * The plan of a trial.
+ * The plan for one start of a system.
  *
  * @param system name of the system, spelled as on the command line
- * @param round number of the round; the first round is 1
+ * @param round first round of this start; the first round of a run is 1
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge
- * @param loads loads to run, in this order
- * @param firstWarmupSeconds shortest length of the initial warm-up
+ * @param loads all loads that may be requested
  * @param warmupSeconds warm-up of each load
  * @param seconds measured duration of each load
  * @param folder empty folder for the nodes' data; the caller deletes it
@@ -25,7 +24,6 @@ public record TrialPlan(
         int clients,
         boolean durable,
         List<PeerLoad> loads,
-        double firstWarmupSeconds,
         double warmupSeconds,
         double seconds,
         String folder,
@@ -33,7 +31,7 @@ public record TrialPlan(
         String output) {
     static final Schema<TrialPlan> SCHEMA = new Schema<>(TrialPlan.class, "plan of a trial", 1);
 
-    /** Returns a name that is unique among the trials of a run. The files of the trial are named after it. */
+    /** Returns a name that is unique among the starts of a run. The logs are named after it. */
     public String key() {
         return system + "-" + round;
     }

@@ -43,7 +43,11 @@ public final class HeadlineTable {
     /** Returns the explanation of the figures. */
     public String caption() {
         final int rounds = run.plan().rounds();
+        final int starts = run.plan().starts();
         return (rounds == 1 ? "One round" : "Medians of " + rounds + " rounds")
+                + (starts == rounds
+                        ? ""
+                        : " on " + (starts == 1 ? "one start" : starts + " starts") + " of each system")
                 + (figures.peers().isEmpty()
                         ? "."
                         : "; the brackets show how many times better Balsa was, from its worst round to its best.");
@@ -67,7 +71,10 @@ public final class HeadlineTable {
     /** Describes the setup that all figures share, such as the number of nodes. */
     static String setup(final PeersPlan plan) {
         final List<Integer> sizes = sizes(plan);
-        return plan.nodes() + " nodes, " + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
+        final boolean hasRelays = plan.loads().stream().anyMatch(load -> load.delayMs() > 0);
+        return plan.nodes()
+                + (hasRelays ? " nodes behind relays, " : " nodes, ")
+                + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
                 + (plan.durable() ? "synced to disk" : "in memory")
                 + (sizes.size() == 1
                         ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0)

@@ -2,26 +2,25 @@ package io.balsa.bench.peers.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.bench.peers.PeerRounds;
+import io.balsa.bench.peers.PeersDirectory;
+import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.balsa.BalsaSystem;
-import io.balsa.bench.peers.system.JvmCommand;
 import io.balsa.bench.peers.system.PeerSystem;
-import io.balsa.compare.result.Json;
+import io.balsa.compare.platform.Progress;
 import java.io.File;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TrialTest {
     private static final PeerLoad CLOSED = PeerLoad.closed(16, 256);
-    private static final PeerLoad OPEN = PeerLoad.open(200, 16);
+    private static final PeerLoad OPEN = PeerLoad.open(200, 16).delayed(1);
 
     /** Some of them share a thread, even if the machine has more processors. */
     private static final int CLIENTS = 2 * Runtime.getRuntime().availableProcessors() + 1;
@@ -35,10 +34,12 @@ final class TrialTest {
         // Other tests of this JVM may share a browser.
         final List<ProcessHandle> before = ProcessHandle.current().children().toList();
 
-        final PeerTrial trial = run(CLOSED, OPEN);
+        final List<PeerTrial> trials = run(2, CLOSED, OPEN);
+        final PeerTrial trial = trials.get(1);
 
         assertThat(trial.failure()).isNull();
         assertThat(trial.loads()).extracting(LoadFigures::load).containsExactly(CLOSED, OPEN);
+        assertThat(trials).extracting(each -> each.warmup() != null).containsExactly(true, false);
         assertThat(trial.loads()).allSatisfy(figures -> {
             assertThat(figures.latency()).isNotNull();
             assertThat(figures.commandsPerSecond()).isPositive();
@@ -50,7 +51,7 @@ final class TrialTest {
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureUntilTheNextCommandWhenTheLeaderIsKilled() throws Exception {
-        final PeerTrial trial = run(PeerLoad.failover(256));
+        final PeerTrial trial = run(1, PeerLoad.failover(256)).get(0);
 
         assertThat(trial.failure()).isNull();
         assertThat(trial.loads()).singleElement().satisfies(figures -> {
@@ -62,7 +63,7 @@ final class TrialTest {
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
-        final PeerTrial trial = run(PeerLoad.recovery(1, 4096));
+        final PeerTrial trial = run(1, PeerLoad.recovery(1, 4096)).get(0);
 
         assertThat(trial.failure()).isNull();
         assertThat(trial.loads()).singleElement().satisfies(figures -> {
@@ -72,51 +73,31 @@ final class TrialTest {
     }
 
     @Test
+    @Timeout(60)
     void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
         final Path services = Files.createDirectories(folder.resolve("META-INF/services"));
         Files.writeString(services.resolve(PeerSystem.class.getName()), BrokenSystem.class.getName());
-        final Path plan = folder.resolve("plan.json");
-        final Path log = folder.resolve("trial.log");
-        Json.write(plan, plan(BrokenSystem.NAME, CLOSED));
-        final String classPath = folder + File.pathSeparator + System.getProperty("java.class.path");
-        final List<String> arguments =
-                List.of(plan.toString(), folder.resolve("trial.json").toString());
 
-        final Process trial = new ProcessBuilder(JvmCommand.of(classPath, Trial.class, arguments))
-                .redirectError(log.toFile())
-                .start();
-
-        try {
-            assertThat(trial.onExit()).succeedsWithin(Duration.ofMinutes(1));
-            assertThat(trial.exitValue()).isEqualTo(1);
-            assertThat(log).content().contains("NoClassDefFoundError: org/example/Client");
-        } finally {
-            trial.destroyForcibly();
-        }
+        assertThat(run(BrokenSystem.NAME, 2, CLOSED)).hasSize(2).allSatisfy(trial -> assertThat(trial.failure())
+                .contains("code=1,", "broken-1.log"));
+        assertThat(folder.resolve("trials/broken-1.log"))
+                .content()
+                .contains("NoClassDefFoundError: org/example/Client");
     }
 
-    private PeerTrial run(final PeerLoad... loads) throws IOException, InterruptedException {
-        for (final String name : List.of("data", "buffers", "hlog", "nodes")) {
+    private List<PeerTrial> run(final int rounds, final PeerLoad... loads) throws Exception {
+        return run(BalsaSystem.NAME, rounds, loads);
+    }
+
+    private List<PeerTrial> run(final String system, final int count, final PeerLoad... loads) throws Exception {
+        for (final String name : List.of("trials", "hlog", "nodes")) {
             Files.createDirectories(folder.resolve(name));
         }
-        return Trial.run(
-                plan(BalsaSystem.NAME, loads),
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-    }
-
-    private TrialPlan plan(final String system, final PeerLoad... loads) {
-        return new TrialPlan(
-                system,
-                1,
-                3,
-                CLIENTS,
-                true,
-                List.of(loads),
-                0.5,
-                0.1,
-                0.5,
-                folder.resolve("data").toString(),
-                folder.resolve("buffers").toString(),
-                folder.toString());
+        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, CLIENTS, count, List.of(loads), 0.5, 1, 0.5);
+        final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
+        try (PeerRounds rounds = new PeerRounds(plan, PeersDirectory.open(folder), folder, progress)) {
+            return rounds.run(
+                    Map.of(system, folder + File.pathSeparator + System.getProperty("java.class.path")), soFar -> {});
+        }
     }
 }

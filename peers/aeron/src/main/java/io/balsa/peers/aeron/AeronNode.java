@@ -49,6 +49,7 @@ final class AeronNode {
 
     public static void main(final String[] arguments) throws InterruptedException {
         final AeronNode self = new AeronNode(PeerSetup.parse(arguments), Integer.parseInt(arguments[0]));
+        AeronSystem.allowRests(self.setup);
         IoUtil.delete(self.marks, true);
         final Archive.Context archive = self.archive();
         final AeronArchive.Context archiveClient = self.archiveClient(archive);
@@ -121,8 +122,8 @@ final class AeronNode {
                 ",",
                 Integer.toString(member),
                 setup.address(member, AeronSystem.INGRESS_PORT),
-                setup.address(member, AeronSystem.CONSENSUS_PORT),
-                setup.address(member, AeronSystem.LOG_PORT),
+                setup.addressFor(node, member, AeronSystem.CONSENSUS_PORT),
+                setup.addressFor(node, member, AeronSystem.LOG_PORT),
                 setup.address(member, AeronSystem.CATCHUP_PORT),
                 setup.address(member, AeronSystem.ARCHIVE_PORT));
     }

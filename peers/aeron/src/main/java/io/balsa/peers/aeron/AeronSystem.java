@@ -39,6 +39,28 @@ public final class AeronSystem implements PeerSystem {
         return new BackoffIdleStrategy(0, YIELDS, LEAST_PARK_NS, MOST_PARK_NS);
     }
 
+    /** Raises the timeouts that would expire while the cluster rests. Call this method before any other use of Aeron in a process. */
+    static void allowRests(final PeerSetup setup) {
+        if (setup.killsNodes()) {
+            return;
+        }
+        final long restNs = PeerSetup.LONGEST_REST.toNanos();
+        System.setProperty("aeron.driver.timeout", Long.toString(PeerSetup.LONGEST_REST.toMillis()));
+        for (final String name : List.of(
+                "client.liveness",
+                "image.liveness",
+                "publication.connection",
+                "archive.connect",
+                "archive.message",
+                "cluster.session",
+                "cluster.leader.heartbeat")) {
+            System.setProperty("aeron." + name + ".timeout", Long.toString(restNs));
+        }
+        // Aeron requires these two to exceed the timeouts of clients and of the leader.
+        System.setProperty("aeron.publication.unblock.timeout", Long.toString(2 * restNs));
+        System.setProperty("aeron.cluster.startup.canvass.timeout", Long.toString(2 * restNs));
+    }
+
     @Override
     public String name() {
         return "aeron";
@@ -63,6 +85,7 @@ public final class AeronSystem implements PeerSystem {
     private synchronized MediaDriver driver(final PeerSetup setup) {
         MediaDriver running = driver;
         if (running == null) {
+            allowRests(setup);
             running = MediaDriver.launchEmbedded(new MediaDriver.Context()
                     .aeronDirectoryName(setup.buffers().resolve("client").toString())
                     .counterValuesBufferLength(COUNTER_BYTES)

@@ -48,13 +48,19 @@ public final class EtcdSystem extends EtcdApiSystem {
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + link(setup, node),
                 "--initial-cluster="
                         + IntStream.range(0, setup.nodes())
-                                .mapToObj(i -> nodeName(i) + "=" + url(setup, i, PEER_PORT))
+                                .mapToObj(i -> nodeName(i) + "=" + link(setup, i))
                                 .collect(Collectors.joining(",")),
+                // The store keeps every revision of all rounds.
+                "--quota-backend-bytes=" + (8L << 30),
                 "--logger=zap",
                 "--log-level=warn");
+    }
+
+    private static String link(final PeerSetup setup, final int node) {
+        return "http://" + PeerSetup.HOST + ":" + setup.linkPort(node, PEER_PORT);
     }
 
     private static String nodeName(final int node) {

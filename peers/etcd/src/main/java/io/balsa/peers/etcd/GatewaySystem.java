@@ -52,7 +52,7 @@ public final class GatewaySystem extends EtcdApiSystem {
 
     private static List<String> settings(final PeerSetup setup, final int node) {
         final String members = IntStream.range(0, setup.nodes())
-                .mapToObj(i -> (i + 1) + "=" + setup.address(i, PEER_PORT) + ":" + setup.port(i, NATIVE_PORT))
+                .mapToObj(i -> (i + 1) + "=" + setup.addressFor(node, i, PEER_PORT) + ":" + setup.port(i, NATIVE_PORT))
                 .collect(Collectors.joining(","));
         final List<String> lines = new ArrayList<>(List.of(
                 "cluster.id=1",

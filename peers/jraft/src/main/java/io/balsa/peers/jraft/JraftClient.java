@@ -1,11 +1,11 @@
 package io.balsa.peers.jraft;
 
 import com.alipay.sofa.jraft.RouteTable;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.CliOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ final class JraftClient extends CallbackClient {
     private final CliClientServiceImpl service = new CliClientServiceImpl();
     private final int commandBytes;
     private final PeerSetup setup;
-    private PeerId leader;
+    private Endpoint leader;
     private volatile boolean isLeaderLost;
 
     JraftClient(final PeerSetup setup, final int commandBytes) {
@@ -34,12 +34,13 @@ final class JraftClient extends CallbackClient {
         leader = awaitLeader();
     }
 
-    private PeerId awaitLeader() {
+    private Endpoint awaitLeader() {
         final RouteTable routes = RouteTable.getInstance();
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
         while (System.nanoTime() - deadlineNs < 0) {
             if (isLeaderKnown(routes)) {
-                return routes.selectLeader(JraftSystem.GROUP);
+                return JraftSystem.listener(
+                        setup, JraftSystem.members(setup).getPeers().indexOf(routes.selectLeader(JraftSystem.GROUP)));
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
@@ -71,7 +72,7 @@ final class JraftClient extends CallbackClient {
         final InvokeCallback callback =
                 (answer, error) -> onAnswered(tag, error == null ? failure(answer) : error.toString());
         try {
-            service.getRpcClient().invokeAsync(leader.getEndpoint(), new Payload(command), callback, ANSWER_TIMEOUT_MS);
+            service.getRpcClient().invokeAsync(leader, new Payload(command), callback, ANSWER_TIMEOUT_MS);
         } catch (final RemotingException e) {
             // The command was not sent, because too many commands are outstanding, or the leader is gone.
             isLeaderLost = true;
@@ -98,7 +99,7 @@ final class JraftClient extends CallbackClient {
     @Override
     public int leader() {
         return IntStream.range(0, setup.nodes())
-                .filter(node -> JraftSystem.member(setup, node).equals(leader))
+                .filter(node -> JraftSystem.listener(setup, node).equals(leader))
                 .findFirst()
                 .orElseThrow();
     }

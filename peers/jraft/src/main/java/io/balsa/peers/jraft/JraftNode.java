@@ -14,6 +14,8 @@ import io.balsa.bench.peers.system.PeerSetup;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A node of SOFAJRaft. This is the main class of its process. */
 final class JraftNode {
@@ -22,12 +24,29 @@ final class JraftNode {
     public static void main(final String[] arguments) throws InterruptedException {
         final int self = Integer.parseInt(arguments[0]);
         final PeerSetup setup = PeerSetup.parse(arguments);
+        System.setProperty("bolt.tcp.server.idle.interval", Long.toString(PeerSetup.LONGEST_REST.toMillis()));
         final PeerId member = JraftSystem.member(setup, self);
         final CompletableFuture<Node> node = new CompletableFuture<>();
-        final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(member.getEndpoint());
+        final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(JraftSystem.listener(setup, self));
         server.registerProcessor(new Commands(node));
         node.complete(new RaftGroupService(JraftSystem.GROUP, member, options(setup, self), server).start());
+        if (!setup.killsNodes()) {
+            keepFirstLeader(node.join());
+        }
         Thread.currentThread().join();
+    }
+
+    /** Prevents an election after each rest. The first election needs the short timeout. The heartbeats keep their interval. */
+    private static void keepFirstLeader(final Node node) {
+        while (!node.isLeader() && node.getLastCommittedIndex() == 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        // JRaft multiplies this int by 90 for the lease, so it must stay below 6.6 hours.
+        final int timeoutMs = (int) PeerSetup.LONGEST_REST.toMillis();
+        final RaftOptions raft = node.getRaftOptions();
+        raft.setElectionHeartbeatFactor(
+                timeoutMs / node.getOptions().getElectionTimeoutMs() * raft.getElectionHeartbeatFactor());
+        node.resetElectionTimeoutMs(timeoutMs);
     }
 
     private static NodeOptions options(final PeerSetup setup, final int self) {

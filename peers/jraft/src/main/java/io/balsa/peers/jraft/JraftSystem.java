@@ -3,6 +3,7 @@ package io.balsa.peers.jraft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
@@ -28,7 +29,12 @@ public final class JraftSystem implements PeerSystem {
     }
 
     static PeerId member(final PeerSetup setup, final int node) {
-        return new PeerId(PeerSetup.HOST, setup.port(node, PORT));
+        return new PeerId(PeerSetup.HOST, setup.linkPort(node, PORT));
+    }
+
+    /** Returns the address on which a node listens. Commands go there, so that no relay delays them. */
+    static Endpoint listener(final PeerSetup setup, final int node) {
+        return new Endpoint(PeerSetup.HOST, setup.port(node, PORT));
     }
 
     @Override
