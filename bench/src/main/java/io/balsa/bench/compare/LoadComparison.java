@@ -114,14 +114,18 @@ public final class LoadComparison {
         final List<String> remarks = earlier.isPresent() ? directory.read().remarks() : List.of();
         directory.writeBuilds(builds);
         ForkFile.dropUnfinishedLine(directory.forksFile());
+        // The fewest pairs run even if their warm-ups alone exceed the time.
+        final double plannedSeconds = Math.max(
+                seconds, (earlier.isPresent() ? 1 : Starts.FEWEST_PAIRS) * 2 * ClusterTurns.warmupSeconds(settings));
         System.out.printf(
                 "%s%s against %s under load; takes about %.0f s; results in %s%n",
                 earlier.isPresent() ? "continued: " : resumes ? "nothing to resume, so a new comparison starts: " : "",
                 armB.build().label(),
                 armA.build().label(),
-                seconds,
+                plannedSeconds,
                 directory.path());
-        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
+        final Progress progress =
+                new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
             int pair = directory.readForks().stream()
                     .mapToInt(ForkRecord::block)

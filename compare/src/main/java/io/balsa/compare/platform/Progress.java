@@ -8,10 +8,11 @@ import java.util.function.LongSupplier;
 
 /**
  * Prints the progress of a long command: one line per phase, and one per result. On a terminal, the last line is updated with the elapsed
- * time. If the output is not a terminal, no line is overwritten.
+ * time. If the output is not a terminal, no line is overwritten, and a long phase repeats its line every half minute.
  */
 public final class Progress {
     private static final double NS_PER_SECOND = 1e9;
+    private static final long REPEAT_NS = 30_000_000_000L;
     private static final String ERASE = "\r\u001b[K";
 
     private final PrintStream out;
@@ -22,6 +23,7 @@ public final class Progress {
     private String phase = "";
     private double phaseSeconds;
     private long phaseStartNs;
+    private long printedNs;
 
     /**
      * Starts the clock.
@@ -37,6 +39,7 @@ public final class Progress {
         leftSeconds = plannedSeconds;
         startNs = clock.getAsLong();
         phaseStartNs = startNs;
+        printedNs = startNs;
     }
 
     /** Returns the time since the start. */
@@ -64,6 +67,7 @@ public final class Progress {
         phase = name;
         phaseSeconds = seconds;
         phaseStartNs = clock.getAsLong();
+        printedNs = phaseStartNs;
         if (terminal) {
             tick();
         } else {
@@ -76,6 +80,9 @@ public final class Progress {
         if (terminal) {
             out.print(ERASE + line());
             out.flush();
+        } else if (clock.getAsLong() - printedNs >= REPEAT_NS) {
+            printedNs = clock.getAsLong();
+            out.println(line());
         }
     }
 

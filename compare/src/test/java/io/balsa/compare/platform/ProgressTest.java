@@ -14,6 +14,20 @@ class ProgressTest {
     private long nowNs;
 
     @Test
+    void shouldRepeatALongPhaseWhenTheOutputIsNoTerminal() {
+        final Progress progress = new Progress(new PrintStream(shown, true, UTF_8), false, () -> nowNs, 90);
+
+        progress.phase("one", 90);
+        for (int second = 0; second < 59; second++) {
+            nowNs = TimeUnit.SECONDS.toNanos(second);
+            progress.tick();
+        }
+
+        assertThat(shown.toString(UTF_8).lines())
+                .containsExactly("[  0 s, about  90 s left] one", "[ 30 s, about  60 s left] one");
+    }
+
+    @Test
     void shouldCorrectTheRemainingTimeWhenAPhaseTookLonger() {
         final Progress progress = new Progress(new PrintStream(shown, true, UTF_8), false, () -> nowNs, 90);
 

@@ -27,7 +27,7 @@ public final class ComparisonConsole {
             if (verdict.outcome() != Outcome.EQUIVALENT) {
                 text.append(verdict.outcome())
                         .append(": ")
-                        .append(verdict.key())
+                        .append(comparison.brief(verdict.key()))
                         .append('\n');
                 verdict.reasons()
                         .forEach(reason -> text.append("  ").append(reason).append('\n'));

@@ -27,7 +27,8 @@ final class ComparisonTables {
     /** Returns a table with one row per verdict. */
     Table verdicts() {
         final Table table = new Table(
-                "Verdicts: change of the time per operation, " + armB + " against " + armA,
+                ("Verdicts: change of the time per operation, " + armB + " against " + armA + " " + comparison.setup())
+                        .strip(),
                 "<benchmark",
                 "<verdict",
                 armA,
@@ -46,16 +47,16 @@ final class ComparisonTables {
         return table;
     }
 
-    private static void addVerdict(final Table table, final Benchmark benchmark, final Verdict verdict) {
+    private void addVerdict(final Table table, final Benchmark benchmark, final Verdict verdict) {
         if (verdict.estimate() == null) {
             table.remarkRow(
                     verdict.reasons().stream().findFirst().orElse(""),
-                    verdict.key(),
+                    comparison.brief(verdict.key()),
                     verdict.outcome().toString());
             return;
         }
         table.row(
-                verdict.key(),
+                comparison.brief(verdict.key()),
                 verdict.outcome().toString(),
                 level(benchmark, verdict, benchmark.armA()),
                 level(benchmark, verdict, benchmark.armB()),

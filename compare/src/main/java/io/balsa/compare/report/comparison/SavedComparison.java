@@ -52,6 +52,16 @@ public record SavedComparison(
         return benchmarks.stream().anyMatch(benchmark -> Starts.areIn(benchmark.forks()));
     }
 
+    /** Returns the end of the key that all loads share, such as <code>{profile=quick}</code>; empty for benchmarks. */
+    String setup() {
+        return hasClusters() ? benchmarks.get(0).key().replaceFirst("[^{]*", "") : "";
+    }
+
+    /** Removes the {@link #setup} from a text. It can be wider than a terminal, so reports show it once. */
+    String brief(final String text) {
+        return text.replace(setup(), "");
+    }
+
     /** Returns the number of forks or starts, with that word. */
     String trials() {
         return forks + (hasClusters() ? " starts of a cluster" : " forks");

@@ -33,7 +33,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 standing,
                 answer(record, standing),
                 counts(record),
-                worst(record, standing),
+                comparison.brief(worst(record, standing)),
                 next(comparison, standing));
     }
 
@@ -107,6 +107,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         }
         if (comparison.hasClusters()) {
             comparison.benchmarks().forEach(load -> LoadSection.changedStage(load)
+                    .map(comparison::brief)
                     .ifPresent(next::add));
         }
         if (having(record, Outcome.REGRESSED).findAny().isPresent()) {
@@ -140,7 +141,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         if (record.verdicts().isEmpty()) {
             next.add("There is no verdict. Compare at least one benchmark.");
         }
-        if (standing == Standing.PASS) {
+        if (standing == Standing.PASS && next.isEmpty()) {
             next.add("Nothing.");
         }
         return List.copyOf(next);

@@ -2,6 +2,9 @@ package io.balsa.compare.report.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.LoadFigure;
@@ -11,6 +14,7 @@ import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,6 +41,32 @@ class LoadSectionTest {
         assertThat(LoadSection.level(verdict(Outcome.REGRESSED), List.of(SLOW))).isEqualTo("50,000/s");
     }
 
+    @Test
+    void shouldPrintTheSetupOnceAndOneNextStep() {
+        final Benchmark load = load(Outcome.IMPROVED, SLOW, FAST);
+        final Environment machine = SampleEnvironment.of("cpu", "17");
+        final ComparisonRecord found = new ComparisonRecord(
+                ComparisonRecord.SCHEMA_VERSION,
+                "id",
+                ComparisonRecord.Kind.BRANCHES,
+                FAST.startedAt(),
+                Question.DEFAULT,
+                1,
+                2,
+                Map.of(),
+                new ComparisonRecord.ArmRecord("A", "main", machine),
+                new ComparisonRecord.ArmRecord("B", "branch", machine),
+                load.verdicts(),
+                List.of(),
+                List.of(),
+                List.of(),
+                false);
+
+        assertThat(ComparisonConsole.render(new SavedComparison(Path.of(""), found, List.of(load), 2, List.of())))
+                .containsOnlyOnce("5 nodes")
+                .containsOnlyOnce("next: ");
+    }
+
     private static Benchmark load(final Outcome outcome, final ForkRecord one, final ForkRecord other) {
         return new Benchmark(
                 one.key(), List.of(verdict(outcome)), null, List.of(one, other), List.of(one), List.of(other), null);
@@ -61,7 +91,7 @@ class LoadSectionTest {
                 0,
                 arm,
                 "Cluster.closed-1",
-                Map.of(),
+                Map.of("profile", "quick, 5 nodes"),
                 Starts.UNIT,
                 800,
                 "2026-01-01T00:00:00Z",
