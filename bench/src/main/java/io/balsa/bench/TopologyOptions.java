@@ -26,6 +26,7 @@ final class TopologyOptions {
 
     @Option(
             names = "--nodes",
+            order = 1,
             paramLabel = "N",
             description = "Number of nodes, 1 to 9. Default: 3, or one on each of several --hosts.")
     void nodes(final int count) {
@@ -34,6 +35,7 @@ final class TopologyOptions {
 
     @Option(
             names = "--delay",
+            order = 2,
             paramLabel = "TIME",
             description =
                     "Delay each message between two nodes, as in 20ms or 500us. A round trip grows by twice this time.")
@@ -43,6 +45,7 @@ final class TopologyOptions {
 
     @Option(
             names = "--slow-follower",
+            order = 3,
             paramLabel = "TIME",
             description = "Delay each message to and from one follower by this further time.")
     void slowFollower(final String time) {
@@ -51,6 +54,7 @@ final class TopologyOptions {
 
     @Option(
             names = "--hosts",
+            order = 4,
             paramLabel = "HOST,...",
             description = "Run the nodes on these machines, through ssh. Write HOST=ADDRESS if a node should listen on"
                     + " another address than the one that ssh reaches.")
@@ -60,19 +64,25 @@ final class TopologyOptions {
 
     @Option(
             names = "--load-hosts",
+            order = 5,
             paramLabel = "HOST,...",
             description = "Send the load from these machines, in equal parts. Default: from this machine.")
     void loadHosts(final String hosts) {
         given.put(BenchSetting.HOSTS_LOAD, hosts);
     }
 
-    @Option(names = "--hosts-java", paramLabel = "PATH", description = "The program java on the hosts. Default: java.")
+    @Option(
+            names = "--hosts-java",
+            order = 6,
+            paramLabel = "PATH",
+            description = "The program java on the hosts. Default: java.")
     void java(final String path) {
         given.put(BenchSetting.HOSTS_JAVA, path);
     }
 
     @Option(
             names = "--hosts-dir",
+            order = 7,
             paramLabel = "DIR",
             description =
                     "Directory for jars and data on the hosts. Default: .cache/balsa-bench in the home directory.")
@@ -80,7 +90,11 @@ final class TopologyOptions {
         given.put(BenchSetting.HOSTS_DIR, path);
     }
 
-    @Option(names = "--ssh-config", paramLabel = "FILE", description = "Configuration file for ssh. Default: your own.")
+    @Option(
+            names = "--ssh-config",
+            order = 8,
+            paramLabel = "FILE",
+            description = "Configuration file for ssh. Default: your own.")
     void sshConfig(final String path) {
         given.put(BenchSetting.HOSTS_SSH_CONFIG, path);
     }

@@ -30,6 +30,21 @@ class TopologyOptionsTest {
                 .applyTo(new Profile("test", BenchSettings.of(Map.of()), NodeProfile.ofDefaults()));
     }
 
+    @Test
+    void shouldListTheOptionsInAFixedOrder() {
+        assertThat(Main.commandLine().getSubcommands().get("run").getUsageMessage())
+                .containsSubsequence(
+                        "  --profile=",
+                        "  --nodes=",
+                        "  --delay=",
+                        "  --slow-follower=",
+                        "  --hosts=",
+                        "  --load-hosts=",
+                        "  --hosts-java=",
+                        "  --hosts-dir=",
+                        "  --ssh-config=");
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 410", "3, 10"})
     void shouldWaitForTheSlowFollowerOnlyIfTheQuorumNeedsIt(final int nodes, final double delayMs)
