@@ -51,6 +51,17 @@ public final class RaftStatus {
         return state.leaderId();
     }
 
+    /**
+     * Returns how many of the next ticks cause no output if no input arrives. The result is 0 without a leader, and if the leader's
+     * heartbeat is overdue.
+     *
+     * <p>The owner may sleep through these ticks, but must run those that have passed <em>before</em> the next input. Otherwise a message of
+     * the leader would seem older than it is, and this node could vote during the leader's lease.
+     */
+    public long quietTicks() {
+        return roles.quietTicks();
+    }
+
     /** Returns the index before the first entry of the log. */
     public long baseIndex() {
         return state.terms().baseIndex();

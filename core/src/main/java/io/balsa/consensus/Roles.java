@@ -185,6 +185,14 @@ final class Roles {
         }
     }
 
+    /** See {@link RaftStatus#quietTicks}. */
+    long quietTicks() {
+        final RaftConfig config = state.config();
+        final long dueAtTick =
+                isLeader() ? dueAtTick() : Math.min(dueAtTick(), heardAtTick + config.heartbeatTicks() + 1);
+        return state.leaderId() == 0 ? 0 : Math.max(0, dueAtTick - clock.now() - 1);
+    }
+
     private void tickAwaited() {
         final int electionTicks = state.config().electionTicks();
         transfer.tick(electionTicks);
@@ -195,8 +203,12 @@ final class Roles {
         } else {
             tickFollower();
         }
+        clock.sleepUntil(dueAtTick());
+    }
+
+    private long dueAtTick() {
         final long roleDue = isLeader() ? leader.dueAtTick() : Math.min(timer.dueAtTick(), follower.dueAtTick());
-        clock.sleepUntil(Math.min(roleDue, transfer.dueAtTick(electionTicks)));
+        return Math.min(roleDue, transfer.dueAtTick(state.config().electionTicks()));
     }
 
     private void tickFollower() {

@@ -30,6 +30,15 @@ public interface Arrivals {
      */
     int await(long timeoutNs);
 
+    /**
+     * Sets an action that {@link #await} runs after it has waited, before it processes the first input.
+     *
+     * @return false if this is not supported; the node then wakes up for every tick
+     */
+    default boolean tryRunBeforeInputs(final Runnable action) {
+        return false;
+    }
+
     /** Ends the current or the next wait. */
     void wakeUp();
 }

@@ -23,6 +23,8 @@ final class NodeSelector implements Arrivals, AutoCloseable {
 
     private final Selector selector;
     private final Consumer<SelectionKey> dispatch = ReadyKeys::dispatch;
+    private final Consumer<SelectionKey> dispatchAfterWait = this::dispatchAfterWait;
+    private Runnable beforeInputs = () -> {};
     private volatile boolean waiting;
 
     NodeSelector(final SelectorProvider provider) {
@@ -55,12 +57,29 @@ final class NodeSelector implements Arrivals, AutoCloseable {
     @Override
     public int await(final long timeoutNs) {
         try {
-            return selector.select(dispatch, Math.max(1, (timeoutNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI));
+            return selector.select(dispatchAfterWait, Math.max(1, (timeoutNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI));
         } catch (final IOException e) {
             throw new UncheckedIOException("the selector failed", e);
         } finally {
             waiting = false;
         }
+    }
+
+    private void dispatchAfterWait(final SelectionKey key) {
+        if (waiting) {
+            waiting = false;
+            beforeInputs.run();
+        }
+        // The action may have closed the connection.
+        if (key.isValid()) {
+            ReadyKeys.dispatch(key);
+        }
+    }
+
+    @Override
+    public boolean tryRunBeforeInputs(final Runnable action) {
+        beforeInputs = action;
+        return true;
     }
 
     @Override

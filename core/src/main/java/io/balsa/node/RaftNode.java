@@ -218,6 +218,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      */
     public void addLeadershipListener(final LeadershipListener listener) {
         host.replica().leadership().add(listener);
+        host.arrivals().wakeUp();
     }
 
     /**

@@ -68,6 +68,7 @@
  *   <li>Plan {@code log} tests the log of one node without a cluster. {@link io.balsa.simulation.run.LogRun} ends its process, cuts its power
  *       and damages its files hundreds of times per second. {@link io.balsa.simulation.run.LogModel} knows which entries the log must have.
  *   <li>In plan {@code listeners}, the nodes have leadership listeners and use leases. All have the same election timeout.
+ *   <li>In plan {@code idle}, the clients are mostly silent, and the nodes sleep through ticks. In all other plans, each tick wakes a node.
  *   <li>In plan {@code preferred}, the nodes have priorities as leaders. In some runs, their lists differ.
  *   <li>In plan {@code typed}, the state machine is a {@link io.balsa.typed.TypedStateMachine}, and the nodes often compare their states.
  *   <li>In plan {@code join}, only some of the nodes form the first cluster, and the others are added. Some first members lose their disk, and

@@ -5,7 +5,6 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.monitoring.TimeHistogram;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +176,7 @@ public final class LogSyncAgent implements Agent {
     }
 
     /** Returns the idle strategy for the sync thread. It parks until the next request and never spins. */
-    public IdleStrategy idleStrategy() {
+    public ParkUntil idleStrategy() {
         return idleStrategy;
     }
 

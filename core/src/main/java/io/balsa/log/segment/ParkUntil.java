@@ -2,6 +2,7 @@ package io.balsa.log.segment;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +12,35 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread idles. Any thread may add work with a volatile write, and then call {@link #wake}. Such work is never missed:
  * the idle thread first marks itself as idle and then checks for work once more.
  */
-final class ParkUntil implements IdleStrategy {
-    /** Interval at which a parked thread checks whether the agent was closed. */
-    private static final long LONGEST_PARK_NS = 100_000_000L;
+public final class ParkUntil implements IdleStrategy {
+    /** Usual interval at which a parked thread does periodic work, and checks whether the agent was closed. */
+    public static final long USUAL_NS = 100_000_000L;
+
+    private static final long RESTING_NS = 1_000_000_000L;
 
     private final BooleanSupplier hasWork;
+    private final LongSupplier intervalNs;
     private volatile @Nullable Thread parked;
+    private volatile boolean isResting;
 
     ParkUntil(final BooleanSupplier hasWork) {
+        this(hasWork, () -> USUAL_NS);
+    }
+
+    /** @param intervalNs returns the longest time for which the thread parks, unless it rests */
+    public ParkUntil(final BooleanSupplier hasWork, final LongSupplier intervalNs) {
         this.hasWork = hasWork;
+        this.intervalNs = intervalNs;
+    }
+
+    /** Sets whether the node is idle. The thread then parks for a second at a time, but {@link #wake} still wakes it at once. */
+    public void rest(final boolean isIdle) {
+        isResting = isIdle;
+        wake();
     }
 
     /** Wakes the thread if it sleeps. Costs a volatile load, and a system call only if the thread sleeps. */
-    void wake() {
+    public void wake() {
         final Thread thread = parked;
         if (thread != null) {
             LockSupport.unpark(thread);
@@ -41,7 +58,7 @@ final class ParkUntil implements IdleStrategy {
     public void idle() {
         parked = Thread.currentThread();
         if (!hasWork.getAsBoolean()) {
-            LockSupport.parkNanos(this, LONGEST_PARK_NS);
+            LockSupport.parkNanos(this, isResting ? RESTING_NS : intervalNs.getAsLong());
         }
         parked = null;
     }

@@ -3,7 +3,6 @@ package io.balsa.log.segment;
 import io.balsa.disk.StorageException;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -37,7 +36,7 @@ public final class SegmentAgent implements Agent {
     }
 
     /** Returns the idle strategy for the agent's thread. It parks the thread until there is work or a short timeout ends. */
-    public IdleStrategy idleStrategy() {
+    public ParkUntil idleStrategy() {
         return idleStrategy;
     }
 

@@ -30,7 +30,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
  * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
- * selection, and at least every few milliseconds. No method blocks.
+ * selection, and several times a second. No method blocks.
  *
  * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. Each peer has a send queue and a receive buffer,
  * and each pending handshake has a small buffer. A peer's buffers grow if a message does not fit. Nothing else is allocated while

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
+import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.events.NodeEvents;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -40,6 +41,7 @@ public final class BlockedCalls implements Agent {
     private final long[] loggedAtNs = new long[KINDS];
     private final long[] loggedLengthNs = new long[KINDS];
 
+    private final ParkUntil idleStrategy = new ParkUntil(() -> false, () -> TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
     private long seenId = RunningCall.NONE;
     private long seenSinceNs;
     private long logAfterNs;
@@ -74,6 +76,10 @@ public final class BlockedCalls implements Agent {
             onBlocked(nowNs - seenSinceNs);
         }
         return 0;
+    }
+
+    ParkUntil idleStrategy() {
+        return idleStrategy;
     }
 
     private void onBlocked(final long lengthNs) {

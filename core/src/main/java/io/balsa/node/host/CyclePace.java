@@ -8,6 +8,8 @@ import io.balsa.node.events.FlightEvents;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -16,6 +18,9 @@ import org.agrona.concurrent.NanoClock;
  * <p>After a cycle without work, the thread waits in the selector. It wakes up for an input, for work from another thread, or for the next
  * tick. So an idle node uses no CPU core, but still handles each message at once. If there are free cores, {@link NodeSetting#IDLE_SPIN_US}
  * lets the thread spin for some time before it waits in the selector.
+ *
+ * <p>A {@linkplain HostRest resting} node sleeps through several ticks, and runs them when it wakes up, before any input. So the core sees
+ * ticks and inputs in the same order as without sleep. Leases depend on this order: see {@link io.balsa.consensus.RaftStatus#quietTicks}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -27,6 +32,8 @@ final class CyclePace {
     private final boolean waitsWhenIdle;
     private final long spinNs;
 
+    private LongUnaryOperator quietTicks = nowNs -> 0;
+    private LongConsumer lateTick = tickNs -> {};
     private boolean wasIdle;
     private long idleSinceNs;
     private long cycleStartNs;
@@ -38,6 +45,31 @@ final class CyclePace {
         ticks = new TickSource(LeadershipNotice.tickNs(config), clock.nanoTime());
         waitsWhenIdle = config.threadingMode() != ThreadingMode.INVOKER;
         spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
+    }
+
+    /**
+     * Allows the thread to sleep through ticks.
+     *
+     * @param ticksAt returns through how many ticks after a given time the thread can sleep
+     * @param tick runs such a tick afterwards, and gets the time at which it was due
+     */
+    void allowSleep(final LongUnaryOperator ticksAt, final LongConsumer tick) {
+        if (arrivals.tryRunBeforeInputs(this::endSleep)) {
+            quietTicks = ticksAt;
+            lateTick = tick;
+        }
+    }
+
+    /** Plans a sleep, and returns its length in nanoseconds. */
+    long beginSleep() {
+        final long nowNs = clock.nanoTime();
+        return ticks.beginSleep(quietTicks.applyAsLong(nowNs), nowNs);
+    }
+
+    private void endSleep() {
+        if (ticks.isSleeping()) {
+            ticks.endSleep(clock.nanoTime(), lateTick);
+        }
     }
 
     /** Returns whether a tick is due. If so, schedules the next tick. */
@@ -62,6 +94,7 @@ final class CyclePace {
      */
     int takeInArrivals(final BooleanSupplier isPending) {
         if (!wasIdle || !waitsWhenIdle || spins()) {
+            endSleep();
             return arrivals.poll();
         }
         arrivals.prepareToWait();
@@ -69,7 +102,9 @@ final class CyclePace {
             arrivals.cancelWait();
             return arrivals.poll();
         }
-        return arrivals.await(untilNextTickNs());
+        final int inputs = arrivals.await(beginSleep());
+        endSleep();
+        return inputs;
     }
 
     /** Returns the start time of this cycle in nanoseconds. If the previous cycle took too long, reports a stall to the Flight Recorder. */

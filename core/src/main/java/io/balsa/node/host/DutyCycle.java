@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DutyCycle implements Agent {
     private final CyclePace pace;
+    private final HostRest rest;
     private final Transport peers;
     private final AddressExchange addresses;
     private final ClientTraffic clients;
@@ -28,17 +29,20 @@ public final class DutyCycle implements Agent {
 
     DutyCycle(
             final CyclePace pace,
+            final HostRest rest,
             final Transport peers,
             final AddressExchange addresses,
             final ClientTraffic clients,
             final DiskWork disk,
             final Replica replica) {
         this.pace = pace;
+        this.rest = rest;
         this.peers = peers;
         this.addresses = addresses;
         this.clients = clients;
         this.disk = disk;
         this.replica = replica;
+        pace.allowSleep(rest::quietTicks, tickNs -> tick(tickNs, 0));
         isPending = () -> disk.isPending() || clients.isPending() || replica.isPending();
     }
 
@@ -68,18 +72,19 @@ public final class DutyCycle implements Agent {
         final long nowNs = pace.beginCycle();
         replica.compareExceptions();
         work += peers.doWork(nowNs);
-        work += clients.submit(replica, nowNs, pace.wasIdle());
+        work += rest.endOn(clients.submit(replica, nowNs, pace.wasIdle()), nowNs);
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
+        rest.update(nowNs);
 
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
         work += replica.drain(nowNs);
         disk.startSync();
-        work += replica.apply();
+        work += rest.endOn(replica.apply(), nowNs);
         work += clients.answer(nowNs);
         replica.onAnswersSent();
-        work += disk.doWorkInline();
+        work += rest.endOn(disk.doWorkInline(), nowNs);
         replica.publish();
         disk.publish();
         return work;
@@ -89,10 +94,14 @@ public final class DutyCycle implements Agent {
         if (!pace.takeTick(nowNs)) {
             return 0;
         }
-        replica.tick(nowNs, pace.missedTicks());
+        tick(nowNs, pace.missedTicks());
+        return 1;
+    }
+
+    private void tick(final long nowNs, final long missedTicks) {
+        replica.tick(nowNs, missedTicks);
         addresses.tick();
         disk.tick(nowNs);
-        return 1;
     }
 
     /**
@@ -101,6 +110,7 @@ public final class DutyCycle implements Agent {
      */
     @Override
     public void onClose() {
+        rest.close();
         replica.close();
         clients.close();
         disk.close();
@@ -118,6 +128,14 @@ public final class DutyCycle implements Agent {
     @Nullable
     Throwable stopReason() {
         return stopReason;
+    }
+
+    /**
+     * Lets a node without threads sleep after a cycle that had no work. Returns the nanoseconds until the next cycle is due, unless an input
+     * arrives earlier.
+     */
+    public long beginSleep() {
+        return pace.beginSleep();
     }
 
     /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */

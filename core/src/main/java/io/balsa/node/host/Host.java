@@ -121,10 +121,9 @@ public final class Host implements AutoCloseable {
             final ClientTraffic clients =
                     new ClientTraffic(clientPort, ingress, config.getInt(NodeSetting.INGRESS_BATCH));
             final DiskWork disk = new DiskWork(config, clock, replica, syncAgent, diskAgent);
-            dutyCycle =
-                    new DutyCycle(new CyclePace(config, clock, arrivals), transport, addresses, clients, disk, replica);
             blockedCalls =
                     new BlockedCalls(config.nodeId(), clock, parts.apply().runningCall(), clientPort::tellBusy);
+            dutyCycle = newDutyCycle(transport, clients, disk);
             metrics = newMetrics(parts, clients);
             closing(environment.openMonitoringPort(
                     config, new NodePages(config, published, blockedCalls, dutyCycle::stopReason, metrics).all()));
@@ -132,6 +131,19 @@ public final class Host implements AutoCloseable {
             CloseHelper.quietCloseAll(opened);
             throw e;
         }
+    }
+
+    private DutyCycle newDutyCycle(final Transport peers, final ClientTraffic clients, final DiskWork disk) {
+        final NanoClock clock = environment.clock();
+        final HostRest rest = new HostRest(
+                config,
+                clock.nanoTime(),
+                replica.rest(),
+                syncAgent.idleStrategy(),
+                segmentAgent.idleStrategy(),
+                replica.parts().snapshots().idleStrategy(),
+                blockedCalls.idleStrategy());
+        return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replica);
     }
 
     private HostServices newServices() {

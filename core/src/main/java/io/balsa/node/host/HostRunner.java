@@ -13,7 +13,6 @@ import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NoOpIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,8 +76,7 @@ public final class HostRunner implements AutoCloseable {
                         host.diskAgent())
                 : null;
         watchCycle = threaded
-                ? new AgentRunner(
-                        new SleepingMillisIdleStrategy(BlockedCalls.LOOK_MS), this::onError, null, host.blockedCalls())
+                ? new AgentRunner(host.blockedCalls().idleStrategy(), this::onError, null, host.blockedCalls())
                 : null;
         invokedAgents = threaded ? null : new InvokedAgents(host, this::onError, this::onSnapshotError);
     }

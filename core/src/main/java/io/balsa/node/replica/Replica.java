@@ -52,6 +52,7 @@ public final class Replica {
     private final ChangeRequests changes;
     private final ClientRequests requests;
     private final LeadershipNotice leadership;
+    private final ReplicaRest rest;
     private final OriginSearch originSearch;
     private final OutputRouter output;
     private final AvailabilityCheck availability;
@@ -78,6 +79,7 @@ public final class Replica {
                 parts.reads(), parts.snapshots().requests(), new StateProof(host.clock(), raft, peers, apply));
         requests = new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock);
         leadership = new LeadershipNotice(config, raft, apply, features);
+        rest = new ReplicaRest(parts, leadership, clock);
         originSearch = new OriginSearch(
                 nodeId, raft, log, parts.origin(), parts.peerOrigins(), PartSettings.uses(config, Feature.LOG_ORIGINS));
 
@@ -196,6 +198,10 @@ public final class Replica {
         parts.status().onStopped();
         leadership.close();
         parts.adminRequests().close();
+    }
+
+    public ReplicaRest rest() {
+        return rest;
     }
 
     public ReplicaParts parts() {

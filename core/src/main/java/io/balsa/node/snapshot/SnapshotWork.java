@@ -3,16 +3,17 @@ package io.balsa.node.snapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.ParkUntil;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.snapshot.SnapshotStore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -23,6 +24,9 @@ import org.agrona.concurrent.NanoClock;
  * thread runs the {@link #agent}.
  */
 public final class SnapshotWork {
+    /** Interval at which the snapshot thread checks for work while it waits for a timer. */
+    private static final long TIMER_NS = 1_000_000L;
+
     private final SnapshotAgent writer;
     private final SnapshotTransfer transfer;
     private final SnapshotExchange exchange;
@@ -30,7 +34,10 @@ public final class SnapshotWork {
     private final SnapshotRequests requests;
     private final LogOrigin origin;
     private final Agent agent;
-    private final ParkingIdle idleStrategy;
+    private final ParkUntil idleStrategy;
+    private final AtomicBoolean isSignalled = new AtomicBoolean();
+    /** Whether the snapshot thread waited for a timer when it last ran out of work. */
+    private volatile boolean waitsForTime;
 
     /**
      * Creates the components that run on the consensus thread and on the snapshot thread.
@@ -53,10 +60,15 @@ public final class SnapshotWork {
         writer = new SnapshotAgent(store, wakeConsensus);
         transfer = new SnapshotTransfer(policy, nodeIds, clock, store, origin, channel.in, channel.out, wakeConsensus);
         final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
-        idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
-        exchange = new SnapshotExchange(replica.raft(), store, channel.in, channel.out, idleStrategy::wake);
+        idleStrategy = new ParkUntil(
+                () -> {
+                    waitsForTime = transfer.isUnderWay() || paced.isWaiting();
+                    return isSignalled.getAndSet(false);
+                },
+                () -> waitsForTime ? TIMER_NS : ParkUntil.USUAL_NS);
+        exchange = new SnapshotExchange(replica.raft(), store, channel.in, channel.out, this::wake);
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
-        final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
+        final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, this::wake);
         final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
         origin.beforeOtherLog(() -> {
             store.hideAfter(stateIndex.getAsLong());
@@ -67,11 +79,21 @@ public final class SnapshotWork {
         if (policy.everyEntries() > 0) {
             log.limitNewFiles(space::newFileBytes);
         }
-        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, idleStrategy::wake);
+        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, this::wake);
         final SnapshotReads reads =
-                new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), idleStrategy::wake, wakeConsensus);
+                new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), this::wake, wakeConsensus);
         requests = new SnapshotRequests(apply, keeper, reads, egress);
         agent = new CompositeAgent(transfer, loader, older, space, paced, reads);
+    }
+
+    private void wake() {
+        isSignalled.set(true);
+        idleStrategy.wake();
+    }
+
+    /** Returns whether the snapshot thread is writing, sending or receiving a snapshot. */
+    public boolean isUnderWay() {
+        return waitsForTime;
     }
 
     /** Returns the handler for messages from other nodes. */
@@ -158,7 +180,7 @@ public final class SnapshotWork {
     }
 
     /** Returns the idle strategy for the snapshot thread. */
-    public IdleStrategy idleStrategy() {
+    public ParkUntil idleStrategy() {
         return idleStrategy;
     }
 }

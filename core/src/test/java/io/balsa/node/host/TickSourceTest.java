@@ -2,6 +2,8 @@ package io.balsa.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TickSourceTest {
@@ -36,6 +38,19 @@ class TickSourceTest {
         assertThat(ticks.take(1_000_000)).isTrue();
         assertThat(ticks.take(1_000_001)).isFalse();
         assertThat(ticks.untilNextNs(1_000_000)).isEqualTo(TICK_NS);
+    }
+
+    @Test
+    void shouldProduceOnlyThePlannedTicksWhenPausedDuringASleep() {
+        final TickSource ticks = new TickSource(TICK_NS, 0);
+        final List<Long> late = new ArrayList<>();
+
+        assertThat(ticks.beginSleep(3, 2)).isEqualTo(38);
+        ticks.endSleep(1_000_000, late::add);
+
+        assertThat(late).containsExactly(10L, 20L, 30L);
+        assertThat(ticks.take(1_000_000)).isTrue();
+        assertThat(ticks.take(1_000_001)).isFalse();
     }
 
     @Test

@@ -143,11 +143,6 @@ public final class SimMachine implements RegisterMachine.Listener {
         return mostSegments;
     }
 
-    /** The node starts a duty cycle. */
-    void onCycle() {
-        cluster.actingLeader().onCycle(nodeId);
-    }
-
     boolean hasSlowDisk() {
         return syncSlowness > 1;
     }
@@ -180,7 +175,7 @@ public final class SimMachine implements RegisterMachine.Listener {
         starts++;
         diskTrouble.onStart(disk);
         disk.limitTo(cluster.settings().diskBytes());
-        final SimProcess started = new SimProcess(cluster.scheduler(), this, watch);
+        final SimProcess started = new SimProcess(cluster, this, watch);
         process = started;
         final SimSockets sockets = cluster.clientNetwork().join(SimSettings.hostOf(nodeId), started::wakeUp);
         final SimEnvironment environment =

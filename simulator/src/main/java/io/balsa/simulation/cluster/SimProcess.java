@@ -6,6 +6,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.safety.ActingLeaderChecker;
 import io.balsa.simulation.safety.NodeWatch;
 import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ final class SimProcess {
     private final SimScheduler scheduler;
     private final SimMachine machine;
     private final NodeWatch watch;
+    private final ActingLeaderChecker actingLeader;
+    private final boolean sleeps;
     private final Runnable step = this::step;
     private final Runnable workOnSnapshots = this::workOnSnapshots;
     private final Runnable tick = this::onTick;
@@ -46,9 +49,12 @@ final class SimProcess {
     private boolean paused;
     private boolean isClosing;
     private long busyUntilNs;
+    private long sleepsUntilNs;
 
-    SimProcess(final SimScheduler scheduler, final SimMachine machine, final NodeWatch watch) {
-        this.scheduler = scheduler;
+    SimProcess(final SimCluster cluster, final SimMachine machine, final NodeWatch watch) {
+        scheduler = cluster.scheduler();
+        actingLeader = cluster.actingLeader();
+        sleeps = cluster.settings().hasSleep();
         this.machine = machine;
         this.watch = watch;
         syncThread = new SyncThread(scheduler, machine, this);
@@ -101,7 +107,9 @@ final class SimProcess {
     /** Pauses or resumes the process. */
     void pause(final boolean on) {
         paused = on;
-        if (!on) {
+        if (on) {
+            actingLeader.onPause(machine.nodeId());
+        } else {
             wakeUp();
         }
     }
@@ -172,7 +180,7 @@ final class SimProcess {
         }
         final SteppedNode running = Objects.requireNonNull(node);
         final long syncsBefore = machine.disk().syncCount();
-        machine.onCycle();
+        actingLeader.onCycle(machine.nodeId());
         int cycles = 1;
         while (running.doConsensusWork() > 0
                 && cycles < MOST_CYCLES
@@ -213,10 +221,24 @@ final class SimProcess {
     }
 
     private void planTick(final SteppedNode running) {
-        if (!tickPlanned) {
+        if (sleeps) {
+            sleep(running);
+        } else if (!tickPlanned) {
             tickPlanned = true;
             scheduler.after(machine.clock().untilPassed(running.untilNextTickNs()), tick);
         }
+    }
+
+    private void sleep(final SteppedNode running) {
+        final long untilNs = scheduler.nowNs() + machine.clock().untilPassed(running.beginSleep());
+        sleepsUntilNs = untilNs;
+        actingLeader.onSleep(machine.nodeId(), untilNs);
+        planSnapshotWork();
+        scheduler.at(untilNs, () -> {
+            if (sleepsUntilNs == untilNs) {
+                onTick();
+            }
+        });
     }
 
     private void onTick() {

@@ -51,6 +51,7 @@ public final class FaultPlan {
     private boolean isUpgrade;
     private boolean movesNodes;
     private boolean hasZones;
+    private boolean hasIdleTimes;
     private boolean hasWitnesses;
     /** 0 for any number. */
     private int nodes;
@@ -101,6 +102,11 @@ public final class FaultPlan {
 
     FaultPlan withMovingNodes() {
         movesNodes = true;
+        return this;
+    }
+
+    FaultPlan withIdleTimes() {
+        hasIdleTimes = true;
         return this;
     }
 
@@ -241,6 +247,7 @@ public final class FaultPlan {
         plan.beginsSmall = beginsSmall;
         plan.isUpgrade = isUpgrade;
         plan.movesNodes = movesNodes;
+        plan.hasIdleTimes = hasIdleTimes;
         plan.hasZones = hasZones;
         plan.hasWitnesses = hasWitnesses;
         return plan.withCallers(callers).withReaders(readers);
@@ -249,6 +256,11 @@ public final class FaultPlan {
     /** Returns the factor for the number of faults. */
     public double intensity() {
         return intensity;
+    }
+
+    /** Returns whether the clients are silent most of the time, and the nodes sleep through ticks. */
+    public boolean hasIdleTimes() {
+        return hasIdleTimes;
     }
 
     /** Returns whether all nodes start as nodes of an older release. */
@@ -383,7 +395,11 @@ public final class FaultPlan {
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
         final List<FaultPlan> plans = all().stream()
-                .filter(plan -> !plan.movesNodes && !plan.hasZones && !plan.hasWitnesses && !plan.hasStories)
+                .filter(plan -> !plan.movesNodes
+                        && !plan.hasZones
+                        && !plan.hasWitnesses
+                        && !plan.hasStories
+                        && !plan.hasIdleTimes)
                 .toList();
         for (long left = random.between(3, 8); left > 0; left--) {
             final List<Map.Entry<Aim, Double>> aims =

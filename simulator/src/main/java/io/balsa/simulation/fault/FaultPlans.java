@@ -359,6 +359,18 @@ public final class FaultPlans {
                     .withReadModes()
                     .withReaders(1)
                     .withWitnesses(),
+            new FaultPlan("idle", 12)
+                    .with(ISOLATE, LEADING, 0.2)
+                    .with(MUTE, LEADING, 0.2)
+                    .with(PAUSE, 0.4)
+                    .with(ONE_WAY_CUT, 0.2)
+                    .with(BRIDGE, 0.1)
+                    .with(CRASH, 0.1)
+                    .with(TRANSFER, 0.2)
+                    .with(SNAPSHOT, 0.2)
+                    .withReadModes()
+                    .withReaders(1)
+                    .withIdleTimes(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

@@ -45,6 +45,11 @@ final class Simulation {
     /** Time until the first leader is elected and all clients are connected. After a split vote, it takes longer. */
     private static final long SETTLED_NS = 1_000_000_000L;
 
+    /** With idle times, the clients send requests only during the last {@code BURST_NS} of each period. */
+    private static final long IDLE_PERIOD_NS = 1_500_000_000L;
+
+    private static final long BURST_NS = 300_000_000L;
+
     private final SimCluster cluster;
     private final FaultInjector injector;
     private final long stormNs;
@@ -110,6 +115,9 @@ final class Simulation {
         if (plan.hasListeners()) {
             cluster.addListeners();
         }
+        if (plan.hasIdleTimes()) {
+            planIdleTimes(plan.stormNs());
+        }
         if (plan.beginsSmall()) {
             cluster.beginSmall();
         }
@@ -124,6 +132,15 @@ final class Simulation {
         stormNs = plan.stormNs();
         leavesOutAMinority = plan.leavesOutAMinority();
         fillsDisks = plan.fillsDisks();
+    }
+
+    private void planIdleTimes(final long untilNs) {
+        cluster.settings().allowSleep();
+        for (long endNs = IDLE_PERIOD_NS; endNs <= untilNs; endNs += IDLE_PERIOD_NS) {
+            cluster.scheduler()
+                    .at(endNs - IDLE_PERIOD_NS, () -> cluster.clients().forEach(client -> client.rest(true)));
+            cluster.scheduler().at(endNs - BURST_NS, () -> cluster.clients().forEach(client -> client.rest(false)));
+        }
     }
 
     /** Makes the nodes also run the state machine of a service. Call this before the run. */

@@ -20,7 +20,7 @@ public final class ActingLeaderChecker {
 
     private final SimScheduler scheduler;
     private final boolean[] leads;
-    /** Times of the last duty cycles. */
+    /** Times of the last duty cycles, or the ends of planned sleeps. */
     private final long[] workedNs;
 
     private long newestTerm;
@@ -57,6 +57,16 @@ public final class ActingLeaderChecker {
     /** A node starts a duty cycle. */
     public void onCycle(final int nodeId) {
         workedNs[nodeId] = scheduler.nowNs();
+    }
+
+    /** A node sleeps until a time. Unlike a pause, this does not exempt the node. */
+    public void onSleep(final int nodeId, final long untilNs) {
+        workedNs[nodeId] = untilNs;
+    }
+
+    /** The process of a node is paused, which ends its sleep. */
+    public void onPause(final int nodeId) {
+        workedNs[nodeId] = Math.min(workedNs[nodeId], scheduler.nowNs());
     }
 
     private void lead(final int nodeId, final long term) {

@@ -100,6 +100,7 @@ public final class SimSettings {
     private int lostSources;
 
     private boolean hasListeners;
+    private boolean hasSleep;
     private boolean hasReadModes;
     private boolean hasExceptions;
     private @Nullable Priorities priorities;
@@ -315,6 +316,15 @@ public final class SimSettings {
     /** Each node gets a leadership listener. This needs the same election timeout on all nodes. */
     public void addListeners() {
         hasListeners = true;
+    }
+
+    /** Idle nodes sleep through ticks, as nodes with threads do. */
+    public void allowSleep() {
+        hasSleep = true;
+    }
+
+    public boolean hasSleep() {
+        return hasSleep;
     }
 
     public boolean hasListeners() {

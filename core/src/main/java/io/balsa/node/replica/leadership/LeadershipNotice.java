@@ -93,6 +93,17 @@ public final class LeadershipNotice {
         }
     }
 
+    /** Returns whether {@link #update} has nothing to report up to a time, if no input arrives. */
+    public boolean isSteadyUntil(final long timeNs) {
+        final long term = raft.isLeader() ? raft.term() : NOT_LEADING;
+        for (int i = 0; i < listeners.size(); i++) {
+            if (listeners.get(i).term != term) {
+                return false;
+            }
+        }
+        return listeners.isEmpty() || !raft.isLeader() || raft.status().holdsLease(timeNs + tickNs);
+    }
+
     /** Notifies the listeners that the node stops. */
     public void close() {
         tell(NOT_LEADING);

@@ -120,6 +120,16 @@ public final class LeaderClock {
         return time == Time.SET ? 1 : 0;
     }
 
+    /** Returns the milliseconds until this node must append a time entry for a timer, or {@code Long.MAX_VALUE} if there is no such timer. */
+    public long untilTimerMs() {
+        final long expiryMs = isUsed && raft.isLeader() ? apply.nextTimerMs() : Timers.NOT_SCHEDULED;
+        if (expiryMs == Timers.NOT_SCHEDULED) {
+            return Long.MAX_VALUE;
+        }
+        final long nowMs = nowMs();
+        return Math.max(expiryMs, nowMs) - nowMs;
+    }
+
     /** Returns whether a timer has expired, but the log has no room for the time entry. */
     public boolean isBlocked() {
         return time == Time.BLOCKED;
