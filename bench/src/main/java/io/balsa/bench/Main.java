@@ -32,6 +32,7 @@ import picocli.CommandLine.Command;
             PeersCommand.class,
             ReportCommand.class,
             SnapshotCommand.class,
+            StartCommand.class,
             StoreCommand.class,
             TlsCommand.class,
             TuneCommand.class
