@@ -11,7 +11,11 @@ GET_MAVEN="install it: apt-get install maven, sdk install maven, or https://mave
 # Flags that prevent warnings of Maven, JMH and the profiler on JDK 24 and later. Cleared for older JDKs, which do not support them.
 RECENT_FLAGS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 
-BALSA_HOME=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+# Agrona needs this package to access memory.
+OPENED_PACKAGE=java.base/jdk.internal.misc=ALL-UNNAMED
+
+SCRIPTS=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+BALSA_HOME=${SCRIPTS%/*}
 
 # die MESSAGE: prints one line on standard error, and exits.
 die() {
@@ -44,8 +48,12 @@ is_package() {
 # jdk_major HOME: prints the feature version (17, 25) of the JDK in HOME. Fails if there is none. In a package, a JRE counts as well.
 jdk_major() {
   [ -x "$1/bin/java" ] && { [ -x "$1/bin/javac" ] || is_package; } || return 1
-  local version=
-  [ -r "$1/release" ] && version=$(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "$1/release")
+  local line version=
+  if [ -r "$1/release" ]; then
+    while read -r line; do
+      case $line in JAVA_VERSION=\"*) version=${line#*\"} ;; esac
+    done <"$1/release"
+  fi
   [ -n "$version" ] || version=$("$1/bin/java" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p')
   version=${version#1.} # Java 8 called itself 1.8
   version=${version%%[!0-9]*}
@@ -61,17 +69,18 @@ home_of_path_java() {
     target=$(readlink "$tool")
     case $target in
       /*) tool=$target ;;
-      *) tool=$(dirname "$tool")/$target ;;
+      *) tool=${tool%/*}/$target ;;
     esac
   done
-  (cd "$(dirname "$tool")/.." && pwd)
+  (cd "${tool%/*}/.." && pwd)
 }
 
 # find_jdk: sets JAVA_HOME and JDK_MAJOR to the first suitable JDK. Searches JAVA_HOME, the PATH, then the usual folders.
 find_jdk() {
   local home major seen=
-  for home in "${JAVA_HOME:-}" "$(home_of_path_java)" /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* \
+  for home in "${JAVA_HOME:-}" PATH /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* \
     /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+    [ "$home" != PATH ] || home=$(home_of_path_java) || continue
     [ -n "$home" ] && major=$(jdk_major "$home") || continue
     if [ "$major" -ge "$MIN_JDK" ]; then
       if [ -n "${JAVA_HOME:-}" ] && [ "$home" != "$JAVA_HOME" ]; then
@@ -124,20 +133,19 @@ exit_after_build() {
 
 # is_whole JAR: returns whether the jar is complete. An interrupted build leaves a jar without its end.
 is_whole() {
-  [ "$(tail -c 22 "$1" 2>/dev/null | head -c 4 | od -An -c | tr -d ' \n')" = 'PK005006' ]
+  local mark
+  read -r -n 4 mark < <(tail -c 22 "$1" 2>/dev/null) && [ "$mark" = $'PK\005\006' ]
 }
 
 # is_stale JAR MODULE...: returns whether JAR is missing, incomplete, or older than a source file of these modules.
 is_stale() {
-  local jar=$BALSA_HOME/$1 module newer
+  local jar=$BALSA_HOME/$1 module sources=()
   shift
   is_whole "$jar" || return 0
-  set -- "$@" .
-  for module; do
-    newer=$(find "$BALSA_HOME/$module/pom.xml" "$BALSA_HOME/$module/src/main" -newer "$jar" 2>/dev/null | head -n 1)
-    [ -z "$newer" ] || return 0
+  for module in "$@" .; do
+    sources+=("$BALSA_HOME/$module/pom.xml" "$BALSA_HOME/$module/src/main")
   done
-  return 1
+  [ -n "$(find "${sources[@]}" -newer "$jar" 2>/dev/null)" ]
 }
 
 make_target() {
@@ -232,21 +240,86 @@ check_java() {
     die "Java does not start: JAVA_HOME=$JAVA_HOME, said=$(printf '%s' "$said" | head -n 3 | tr '\n' ' ')"
 }
 
+# find_jar JAR: sets JAR to the path of this jar in the checkout or the package.
+find_jar() {
+  JAR=$BALSA_HOME/$1
+  ! is_package || JAR=$BALSA_HOME/lib/${1##*/}
+}
+
+# open_cache: sets CACHE to the folder of the class archives, and creates it. Fails if another user could put code there.
+open_cache() {
+  CACHE=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
+  CACHE=${BALSA_CACHE:-${CACHE:+$CACHE/balsa}}
+  case $CACHE in '' | [!/]* | *:*) return 1 ;; esac
+  if ! [ -d "$CACHE" ]; then
+    # Under sudo, HOME may belong to another user, who could not use folders of root.
+    { [ -n "${BALSA_CACHE:-}" ] || [ -O "${XDG_CACHE_HOME:-$HOME}" ]; } && (umask 077 && mkdir -p "$CACHE" 2>/dev/null) || return 1
+  fi
+  [ -n "$(find "$CACHE" -prune -type d -user "$EUID" ! -perm -020 ! -perm -002 2>/dev/null)" ]
+}
+
+# find_cached JAR: sets CACHED to the entry of the cache for this jar and this Java. Fails if there is none. An entry has a copy of the
+# jar, and the archive for that copy. Jars are compared by content, because reproducible builds give different jars the same time.
+find_cached() {
+  local built_by
+  JAVA_BUILD=
+  read -r -d '' JAVA_BUILD 2>/dev/null <"$JAVA_HOME/release" || true
+  JAVA_BUILD=$JAVA_HOME$JAVA_BUILD
+  for CACHED in "$CACHE"/classes.??????; do
+    built_by=
+    read -r -d '' built_by 2>/dev/null <"$CACHED/java" || true
+    ! [ "$CACHED/java" -nt "$JAVA_HOME/bin/java" ] && ! [ "$CACHED/java" -ot "$JAVA_HOME/bin/java" ] || continue
+    if [ "$built_by" = "$JAVA_BUILD" ] && [ -s "$CACHED/classes.jsa" ] && cmp -s "$1" "$CACHED/balsa.jar" 2>/dev/null; then
+      return 0
+    fi
+  done
+  return 1
+}
+
+# fill_cache JAR: runs scripts/cache in the background. The mark of an attempt stays unless it succeeds. So only one of several
+# concurrent scripts tries, and an attempt that has failed or was killed is repeated only after half an hour.
+fill_cache() {
+  (
+    # A caller that reads a pipe to its end, or has passed on a lock, must not wait for this process.
+    for descriptor in /dev/fd/*; do
+      [ "${descriptor##*/}" -le 2 ] || eval "exec ${descriptor##*/}>&-"
+    done
+    # In a small container, the extra memory could get the node killed.
+    for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+      ! { read -r limit <"$file" && [ "$limit" -lt $((2 << 30)) ]; } || exit
+    done
+    find "$CACHE/classes-attempt" -prune -mmin +30 -exec rmdir {} + || true
+    mkdir "$CACHE/classes-attempt" || exit
+    nice -n 19 "$SCRIPTS/cache" "$1" &
+  ) </dev/null >/dev/null 2>&1 || true
+}
+
+# run_cached JAR MAIN [ARGUMENT...]: like run_java, with the class archive of the jar. A missing archive is created for later calls.
+run_cached() {
+  # These flags choose another archive, or make this one unusable. ClassArchive has the same rules for the nodes of scripts/cluster.
+  local conflict='Archive|AOT|-Xshare:[od]|UseZGC|-UseCompressed|CompactObject' quiet='-Xlog:cds*=off'
+  [[ ! "$JVM_FLAGS ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $conflict ]] && open_cache || run_java "$@"
+  find_jar "$1"
+  find_cached "$JAR" || { fill_cache "$JAR" && run_java "$@"; }
+  shift
+  [ "$JDK_MAJOR" -lt 25 ] || quiet="$quiet,aot*=off"
+  # The jar itself follows its copy, so the cache may be deleted at any time.
+  run_classes "$CACHED/balsa.jar:$JAR" -XX:SharedArchiveFile="$CACHED/classes.jsa" "$quiet" -Dbalsa.classes="$CACHED" "$@"
+}
+
 # run_java JAR MAIN [ARGUMENT...]: replaces this process with the JVM, so that the program receives signals and sets the exit code.
 # JVM_FLAGS contains the script's own flags. Users can add flags in JDK_JAVA_OPTIONS.
 run_java() {
-  local jar=$BALSA_HOME/$1
-  ! is_package || jar=$BALSA_HOME/lib/$(basename "$1")
+  find_jar "$1"
   shift
-  run_classes "$jar" "$@"
+  run_classes "$JAR" "$@"
 }
 
-# run_classes CLASSPATH [-DNAME=VALUE...] MAIN [ARGUMENT...]: like run_java, for classes that are not in a jar.
+# run_classes CLASSPATH [JVM_FLAG...] MAIN [ARGUMENT...]: like run_java, for classes that are not in a jar.
 run_classes() {
   local classpath=$1
   shift
   # shellcheck disable=SC2086 # several words are meant
   set -- ${JVM_FLAGS:-} -Dbalsa.home="$BALSA_HOME" -cp "$classpath" "$@"
-  # Agrona needs jdk.internal.misc to access memory.
-  exec "$JAVA_HOME/bin/java" --add-opens java.base/jdk.internal.misc=ALL-UNNAMED "$@"
+  exec "$JAVA_HOME/bin/java" --add-opens "$OPENED_PACKAGE" "$@"
 }

@@ -15,6 +15,7 @@
         <include>backup</include>
         <include>balsa</include>
         <include>bench</include>
+        <include>cache</include>
         <include>cluster</include>
         <include>lib.sh</include>
         <include>log</include>

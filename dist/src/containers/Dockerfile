@@ -10,8 +10,11 @@ COPY lib/balsa.jar /opt/balsa/lib/
 # Kubernetes accepts the user only as a number.
 RUN ln -s /opt/balsa/bin/balsa /usr/local/bin/balsa \
  && useradd --uid 7400 --user-group --no-create-home --shell /usr/sbin/nologin balsa \
- && install -d -m 700 -o balsa -g balsa /var/lib/balsa
+ && install -d -m 700 -o balsa -g balsa /var/lib/balsa /var/cache/balsa
 USER 7400:7400
+# The class archive only shortens the start, so a Java that cannot create it is no error.
+ENV BALSA_CACHE=/var/cache/balsa
+RUN balsa cache || true
 VOLUME /var/lib/balsa
 EXPOSE 7400 7401 7402
 

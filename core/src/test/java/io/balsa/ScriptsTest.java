@@ -8,8 +8,11 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,7 @@ class ScriptsTest {
     @TempDir
     Path folder;
 
+    private final Map<String, String> variables = new HashMap<>();
     private Path java;
 
     /** The result of a script. */
@@ -82,6 +86,7 @@ class ScriptsTest {
         builder.environment().clear();
         builder.environment().put("PATH", folder.resolve("maven/bin") + ":/usr/bin:/bin");
         builder.environment().put("JAVA_HOME", java.toString());
+        builder.environment().putAll(variables);
         final Process process = builder.start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), output);
@@ -177,6 +182,99 @@ class ScriptsTest {
 
         assertThat(outcome.exitCode()).isGreaterThan(1);
         assertThat(outcome.output()).contains("Java does not start", "Could not create the Java Virtual Machine");
+    }
+
+    /** Creates a checkout with a class archive. Its scripts start no further attempt in the background. */
+    private Path checkoutWithArchive() throws IOException, InterruptedException {
+        program(java.resolve("bin/java"), """
+                for word; do
+                  case $word in *ClassList=* | *ArchiveFile=*) echo classes >"${word#*=}" ;; esac
+                  printf '%s\\n' "$word"
+                done""");
+        final Path home = checkout("my work");
+        variables.put("BALSA_CACHE", cache().toString());
+        createArchive(home);
+        return home;
+    }
+
+    private void createArchive(final Path home) throws IOException, InterruptedException {
+        final Outcome outcome =
+                run(home, "cache", home.resolve("core/target/balsa.jar").toString());
+        assertThat(outcome.exitCode()).as(outcome.output()).isZero();
+        Files.createDirectory(cache().resolve("classes-attempt"));
+    }
+
+    private Path cache() {
+        return folder.resolve("my cache");
+    }
+
+    private List<Path> archives() throws IOException {
+        try (Stream<Path> all = Files.list(cache())) {
+            return all.filter(entry -> entry.getFileName().toString().startsWith("classes."))
+                    .toList();
+        }
+    }
+
+    /** Keeps the length and the time of the jar, as a reproducible build may do. */
+    private static void changeJar(final Path home) throws IOException {
+        final Path jar = home.resolve("core/target/balsa.jar");
+        final FileTime time = Files.getLastModifiedTime(jar);
+        final byte[] bytes = Files.readAllBytes(jar);
+        bytes[bytes.length - 1]++;
+        Files.setLastModifiedTime(Files.write(jar, bytes), time);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jar", "release", "build of Java", "shared folder", "killed", "flag", "off"})
+    void shouldRunSilentlyWithoutTheArchiveWhenItDoesNotFit(final String change)
+            throws IOException, InterruptedException {
+        final Path home = checkoutWithArchive();
+        final Path entry = archives().get(0);
+        assertThat(run(home, "node").output().lines())
+                .contains("-XX:SharedArchiveFile=" + entry.resolve("classes.jsa"));
+
+        switch (change) {
+            case "jar" -> changeJar(home);
+            case "release" -> Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.2\"\n");
+            case "build of Java" -> Files.setLastModifiedTime(java.resolve("bin/java"), FileTime.fromMillis(0));
+            case "shared folder" ->
+                Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString("rwxrwx---"));
+            case "killed" -> Files.delete(entry.resolve("java"));
+            case "flag" -> variables.put("JDK_JAVA_OPTIONS", "-XX:AOTCache=mine");
+            default -> variables.put("BALSA_CACHE", change);
+        }
+
+        assertThat(run(home, "node").output())
+                .startsWith("--add-opens")
+                .endsWith("an argument\n")
+                .doesNotContain(entry.toString());
+    }
+
+    @Test
+    void shouldKeepOnlyTheNewestArchives() throws IOException, InterruptedException {
+        final Path home = checkoutWithArchive();
+
+        for (int build = 0; build < 4; build++) {
+            changeJar(home);
+            createArchive(home);
+        }
+
+        assertThat(archives()).hasSize(4);
+        assertThat(run(home, "cluster").output()).contains("SharedArchiveFile");
+    }
+
+    @Test
+    void shouldLeaveNothingWhenJavaCannotCreateAnArchive() throws IOException, InterruptedException {
+        final Path home = checkout("home");
+        variables.put("BALSA_CACHE", cache().toString());
+        program(java.resolve("bin/java"), "echo unknown flag; exit 1");
+
+        final Outcome outcome =
+                run(home, "cache", home.resolve("core/target/balsa.jar").toString());
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.output()).contains("said=unknown flag");
+        assertThat(cache()).isEmptyDirectory();
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class CommandLines {
     /**
      * Creates the command line of a picocli command.
      *
-     * @param subcommands subcommands that have their own class
+     * @param subcommands further subcommands: objects or methods
      */
     public static CommandLine of(final Object command, final Object... subcommands) {
         final CommandLine commandLine = new CommandLine(command);

@@ -334,7 +334,7 @@ class CommandLineTest {
 
     private int cluster(final String line) {
         final PrintStream printed = new PrintStream(output, true, UTF_8);
-        return run(ClusterProgram.commandLine(printed), (line + " --dir " + folder).strip());
+        return run(ClusterProgram.commandLine(printed, line.split(" ", -1)), (line + " --dir " + folder).strip());
     }
 
     private int run(final CommandLine commandLine, final String line) {

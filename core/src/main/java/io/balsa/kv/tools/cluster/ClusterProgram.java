@@ -23,8 +23,11 @@ import io.balsa.kv.tools.nodes.JoinedNode;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.kv.tools.nodes.NodesElsewhere;
 import java.io.PrintStream;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "cluster",
         description = "Runs a key-value store on this machine, one process per node, and sends requests to it.",
+        addMethodSubcommands = false,
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -75,14 +79,16 @@ public final class ClusterProgram {
 
     /** Runs one command, and returns the exit code. */
     public static int run(final String... arguments) {
-        return CommandLines.run(commandLine(System.out), System.out, arguments);
+        return CommandLines.run(commandLine(System.out, arguments), System.out, arguments);
     }
 
-    public static CommandLine commandLine(final PrintStream out) {
+    /** If the arguments begin with a subcommand, the result has only that one. To read the options of all takes longer than a request. */
+    public static CommandLine commandLine(final PrintStream out, final String... arguments) {
         final ClusterProgram command = new ClusterProgram(out);
         final StoreClients clients = new StoreClients(command::members, command.user);
-        return CommandLines.of(
-                command,
+        final List<Object> all = new ArrayList<>(CommandLine.getCommandMethods(ClusterProgram.class, null));
+        Collections.addAll(
+                all,
                 new JoinCommand(command::folder, command.user, START_TIMEOUT, out),
                 new TopCommand(command::cluster, out),
                 new KeyCommands.Get(clients, out),
@@ -94,10 +100,22 @@ public final class ClusterProgram {
                 new TxnCommand(clients, out),
                 new WatchCommand(clients, out),
                 new HistoryCommand(clients, out),
-                // Options after the lock's name belong to the program that runs while the lock is held.
-                new CommandLine(new LockCommand(clients, out)).setStopAtPositional(true),
+                new LockCommand(clients, out),
                 new LeaseCommand(clients, out),
                 new UsersCommand(clients, out));
+        final List<Object> named = all.stream()
+                .filter(each -> arguments.length > 0 && nameOf(each).equals(arguments[0]))
+                .toList();
+        final CommandLine commandLine = CommandLines.of(command, (named.isEmpty() ? all : named).toArray());
+        // Options after the lock's name belong to the program that runs while the lock is held.
+        Optional.ofNullable(commandLine.getSubcommands().get("lock")).ifPresent(lock -> lock.setStopAtPositional(true));
+        return commandLine;
+    }
+
+    private static String nameOf(final Object subcommand) {
+        return subcommand instanceof Method method
+                ? method.getName()
+                : subcommand.getClass().getAnnotation(Command.class).name();
     }
 
     @Command(description = "Start a cluster and wait for its leader. A stopped cluster keeps its data.")

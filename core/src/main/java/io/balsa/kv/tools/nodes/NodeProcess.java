@@ -9,6 +9,7 @@ import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.PropertyFiles;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,8 +61,11 @@ public final class NodeProcess {
         # When the whole cluster starts, all nodes get the settings of the first node, except 'zone' and 'witness'.
         # To keep comments, write the settings into profiles/NAME, and use: cluster start --profile NAME
         """;
-    /** Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. */
-    private static final String DETACHED = "trap '' HUP INT; exec \"$@\"";
+    /**
+     * Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. The shell prints
+     * the process id and ends, because a JVM with a running child needs 0.3 seconds to exit.
+     */
+    private static final String DETACHED = "trap '' HUP INT; \"$@\" >&2 & echo $!";
 
     /** Held while a process is started and its id is written to a file. Without that file, the process could not be stopped later. */
     private static final ReentrantLock STARTING = new ReentrantLock();
@@ -137,15 +141,22 @@ public final class NodeProcess {
             OwnerOnly.createFile(logFile());
             logLengthBeforeStart = Files.size(logFile());
             final String classPath = classPath();
-            final Process process = new ProcessBuilder(command(classPath, isNew))
+            final Process shell = new ProcessBuilder(command(classPath, isNew))
                     .directory(classPath.equals(JAR) ? folder.toFile() : null)
-                    .redirectErrorStream(true)
                     .redirectInput(new File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
+                    .redirectError(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                     .start();
-            PropertyFiles.store(
-                    processFile(),
-                    ProcessMark.of(process.toHandle(), folder.toRealPath()).toProperties());
+            try (BufferedReader output = shell.inputReader(UTF_8)) {
+                // A node that has already ended needs no mark.
+                final Optional<ProcessHandle> process = Optional.ofNullable(output.readLine())
+                        .map(Long::valueOf)
+                        .flatMap(ProcessHandle::of);
+                if (process.isPresent()) {
+                    PropertyFiles.store(
+                            processFile(),
+                            ProcessMark.of(process.get(), folder.toRealPath()).toProperties());
+                }
+            }
         } catch (final IOException e) {
             throw new ClusterException("the node cannot be started: node=" + member.nodeId() + ", cause=" + e, e);
         } finally {
@@ -283,9 +294,9 @@ public final class NodeProcess {
         final List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DETACHED, "sh"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", CACHED_DESCRIPTORS));
-        command.addAll(NodeProfile.readJvmArguments(jvmArgumentsFile()));
-        command.add("-cp");
-        command.add(classPath);
+        final List<String> flags = NodeProfile.readJvmArguments(jvmArgumentsFile());
+        command.addAll(flags);
+        command.addAll(ClassArchive.arguments(classPath, flags));
         command.add(KvServer.class.getName());
         command.add("--config");
         command.add(settingsFile().toAbsolutePath().toString());
@@ -310,7 +321,7 @@ public final class NodeProcess {
      * name of the copy. The process must then run in that folder.
      */
     private String classPath() throws IOException {
-        final String classPath = System.getProperty("java.class.path");
+        final String classPath = ClassArchive.ownClassPath();
         if (classPath.contains(File.pathSeparator) || !classPath.endsWith(".jar")) {
             return classPath;
         }
@@ -344,7 +355,8 @@ public final class NodeProcess {
         }
     }
 
-    private Path settingsFile() {
+    /** Returns the file with the settings of the node. */
+    public Path settingsFile() {
         return settingsFile(folder);
     }
 
