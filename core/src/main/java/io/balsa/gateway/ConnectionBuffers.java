@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionBuffers {
     private static final Logger LOGGER = System.getLogger(ConnectionBuffers.class.getName());
     /** Number of unused buffers that are never freed. So a node with ordinary load does not have to allocate after each idle period. */
-    private static final int KEPT_SPARE = 64;
+    static final int KEPT_SPARE = 64;
 
     private static final long TRIM_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 

@@ -238,6 +238,11 @@ final class ReplyWriter {
         if (!connection.takesReplies()) {
             return SendBuffer.FULL;
         }
+        if (toFlushCount >= ConnectionBuffers.KEPT_SPARE
+                && !connection.sendBuffer().isAttached()) {
+            // Free the buffers for reuse. Otherwise a cycle that answers 1,000 clients would need 1,000 buffers.
+            flushAll();
+        }
         int at = connection.claim(length);
         if (at == SendBuffer.FULL) {
             if (connection.sendBuffer().isAttached()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ForeignFrames;
 import io.balsa.testing.ChildJvm;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -77,6 +78,12 @@ class GatewayMemoryTest {
         System.out.println("buffers=" + taken.size() + ", collections=" + (collections() - before));
     }
 
+    private static long directBuffers() {
+        return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .mapToLong(BufferPoolMXBean::getCount)
+                .sum();
+    }
+
     private static long collections() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionCount)
@@ -96,8 +103,10 @@ class GatewayMemoryTest {
                 gateway.runUntil(() -> client.frameCount() == 1);
                 idle.add(client);
             }
+            final long buffersBefore = directBuffers();
             gateway.cluster().elect(0);
             gateway.runUntil(() -> idle.stream().allMatch(client -> client.frameCount() == 2));
+            assertThat(directBuffers() - buffersBefore).isLessThanOrEqualTo(ConnectionBuffers.KEPT_SPARE);
             gateway.cluster().elect(1);
             gateway.runUntil(() -> idle.stream().allMatch(client -> client.frameCount() == 3));
             final RawClient first = gateway.openSession();
