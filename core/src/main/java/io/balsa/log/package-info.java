@@ -86,8 +86,8 @@
  * <ul>
  *   <li>A memory-mapped file with {@code msync} is much slower. It also reports a full or broken disk only later, as an
  *       {@code InternalError}.
- *   <li>Direct writes are slightly faster for small syncs, but not for larger ones. Direct writes must write the last block again with
- *       every batch. They also bypass the page cache, from which the node sends entries to followers and applies commands.
+ *   <li>Direct writes are slightly faster for small syncs, but a cluster gains nothing measurable. They must write the last block again
+ *       with every batch. They also bypass the page cache, from which the node sends older entries to followers.
  * </ul>
  *
  * <h2>What recovery can and cannot detect</h2>

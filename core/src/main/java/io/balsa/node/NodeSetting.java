@@ -200,7 +200,13 @@ public enum NodeSetting {
      */
     STAGE_CAPACITY("stages.capacity", 0, 0, 1 << 22, "number of command timings to keep, 0 to record none"),
     /** Stage times are recorded for commands whose log index is a multiple of this number. */
-    STAGE_EVERY("stages.every", 1, 1, 1 << 20, "N to record the timing of one in N commands");
+    STAGE_EVERY("stages.every", 1, 1, 1 << 20, "N to record the timing of one in N commands"),
+    /**
+     * Longest time for which a leader collects the entries for a voter that the majority does not need, in milliseconds. That follower then
+     * syncs less often. The value is capped at {@link #TICK_MS}. 0: all followers get each entry at once.
+     */
+    APPEND_SPARE_MS(
+            "append.spare.ms", 10, 0, 100, "milliseconds that entries wait for a follower that no commit needs");
 
     private final String key;
     private final long defaultValue;

@@ -34,7 +34,7 @@ class LocalRequestsTest {
 
     @Thorough
     @ParameterizedTest
-    @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC"})
+    @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC", "SHARED_ADAPTIVE_SYNC"})
     void shouldAnswerInAClusterOfOne(final ThreadingMode mode) {
         try (LocalCluster cluster = new LocalCluster(directory, 1, mode)) {
             final RaftNode node = cluster.node(1);

@@ -281,7 +281,7 @@ class NodeCloseTest {
 
     @Thorough
     @ParameterizedTest
-    @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC"})
+    @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC", "SHARED_ADAPTIVE_SYNC"})
     void shouldReleaseAnUnfinishedSnapshotBeforeItClosesTheStateMachine(final ThreadingMode mode) {
         final EndlessState state = new EndlessState();
         final NodeConfig config = settings(directory)

@@ -32,7 +32,7 @@ class RaftNodeTest {
     @ParameterizedTest
     @EnumSource(
             value = ThreadingMode.class,
-            names = {"SHARED", "SHARED_INLINE_SYNC"})
+            names = {"SHARED", "SHARED_INLINE_SYNC", "SHARED_ADAPTIVE_SYNC"})
     void shouldApplyTheSameOnEveryNodeWhenThreeNodesRun(final ThreadingMode mode) {
         try (LocalCluster cluster = new LocalCluster(directory, 3, mode)) {
             checkThatAllApplyTheSame(cluster);

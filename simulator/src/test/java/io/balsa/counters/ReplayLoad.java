@@ -30,7 +30,7 @@ final class ReplayLoad {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final CommandEntryEncoder command = new CommandEntryEncoder();
     private final SessionOpenEntryEncoder sessionOpen = new SessionOpenEntryEncoder();
-    private final long[] sentNs = new long[Scenario.WARMUP + Scenario.COUNTED + 1];
+    private final long[] sentNs;
     private @Nullable ReplayPort leader;
     private long sessionId;
     private int sent;
@@ -43,6 +43,7 @@ final class ReplayLoad {
         this.scheduler = scheduler;
         this.random = random;
         this.scenario = scenario;
+        sentNs = new long[scenario.warmup() + Scenario.COUNTED + 1];
         this.counts = counts;
     }
 
@@ -129,7 +130,7 @@ final class ReplayLoad {
         toClient(() -> {
             answered++;
             counts.add(Counter.LATENCY_NS, scheduler.nowNs() - sentNs[(int) number]);
-            if (answered == Scenario.WARMUP) {
+            if (answered == scenario.warmup()) {
                 counts.begin();
             } else if (isDone()) {
                 counts.end();

@@ -12,8 +12,8 @@ import java.util.List;
  * @param beginsSegments whether the segments of the log are so short that new ones start during the counting
  */
 record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads, boolean beginsSegments) {
-    /** Number of responses before the counting starts. Elections have finished by then. */
-    static final int WARMUP = 1_000;
+    /** Least number of responses before the counting starts. Elections have finished by then. */
+    private static final int WARMUP = 1_000;
 
     /** Number of counted responses. A count divided by this number has at most four decimals, so the file contains exact values. */
     static final int COUNTED = 2_000;
@@ -73,6 +73,11 @@ record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads,
     String name() {
         return (reads ? "read" : "write") + "/" + nodeCount + "-nodes/" + requestBytes + "-bytes/" + outstanding
                 + "-outstanding" + (beginsSegments ? "/short-segments" : "");
+    }
+
+    /** Returns the number of responses before the counting. Small requests need 20 round trips, until spare followers have got a batch. */
+    int warmup() {
+        return reads || requestBytes == LARGE ? WARMUP : Math.max(WARMUP, 20 * outstanding);
     }
 
     /** Returns the length of a log segment in bytes. */

@@ -88,7 +88,7 @@ public final class InProcessCluster implements BenchCluster {
         if (closed) {
             throw new ClusterException("interrupted");
         }
-        final NodeConfig config = NodeConfig.builder()
+        final NodeConfig config = NodeProfile.defaults()
                 .properties(profile.nodeProperties())
                 .clusterId(clusterId)
                 .nodeId(member.nodeId())

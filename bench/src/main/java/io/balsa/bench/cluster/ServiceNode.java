@@ -2,7 +2,7 @@ package io.balsa.bench.cluster;
 
 import io.balsa.bench.load.NamedClass;
 import io.balsa.kv.KvServer;
-import io.balsa.node.NodeConfig;
+import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
@@ -44,7 +44,8 @@ public final class ServiceNode {
         try (Reader file = Files.newBufferedReader(Path.of(arguments[2]))) {
             final Properties properties = new Properties();
             properties.load(file);
-            final RaftNode node = RaftNode.launch(NodeConfig.fromProperties(properties), machine(arguments[0]));
+            final RaftNode node = RaftNode.launch(
+                    NodeProfile.defaults().properties(properties).build(), machine(arguments[0]));
             Runtime.getRuntime().addShutdownHook(new Thread(node::close, "bench-node-shutdown"));
             node.awaitStop();
             System.err.println("the node stopped: " + Objects.toString(node.failure(), "on request"));

@@ -3,6 +3,7 @@ package io.balsa.kv.tools;
 import io.balsa.node.KeyHint;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.ThreadingMode;
 import io.balsa.tls.TlsConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,11 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
         }
     }
 
+    /** Returns the defaults of the server and of profiles. Unlike an embedded node, they allow two threads to call the state machine. */
+    public static NodeConfig.Builder defaults() {
+        return NodeConfig.builder().threadingMode(ThreadingMode.SHARED_ADAPTIVE_SYNC);
+    }
+
     /**
      * Returns all settings of a node with this profile, including defaults. Omits identity, addresses and data directory.
      *
@@ -82,7 +88,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
      */
     public Properties effectiveProperties() {
         // The builder needs an identity for the node. Any identity gives the same result.
-        final Properties effective = NodeConfig.builder()
+        final Properties effective = defaults()
                 .clusterId(1)
                 .nodeId(1)
                 .members(new Member(1, "localhost", 1, 2))

@@ -128,13 +128,17 @@ public final class LogSyncAgent implements Agent {
      * Consensus thread only.
      */
     public boolean isShort() {
-        return policy == SyncPolicy.NEVER
-                && isDue()
-                && syncStartNs == 0
-                && !hasStep()
-                && lastSyncNs <= SHORT_WRITE_NS
-                && hardState.isForced()
-                && log.isFlushShort();
+        return policy == SyncPolicy.NEVER && isDue() && syncStartNs == 0 && isQuick();
+    }
+
+    /** Returns whether the next sync has only a few entries to write, and the previous one was quick. Consensus thread only. */
+    public boolean isQuick() {
+        return !hasStep() && lastSyncNs <= SHORT_WRITE_NS && hardState.isForced() && log.isFlushShort();
+    }
+
+    /** Returns whether a sync has begun that will advance {@link #completedSequence}, unless it fails. Any thread. */
+    public boolean isRunning() {
+        return begunSequence != completedSequence;
     }
 
     /** Returns the highest request whose hard state and entries are durable, initially 0. Any thread. */

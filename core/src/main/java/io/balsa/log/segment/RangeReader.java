@@ -24,6 +24,7 @@ final class RangeReader {
 
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();
     private @Nullable LogSegment pinned;
+    private @Nullable LogSegment prepared;
 
     RangeReader(final AppendBuffer tail) {
         this.tail = tail;
@@ -43,6 +44,11 @@ final class RangeReader {
             throws IOException {
         pin(segment);
         final boolean active = segment == tail.segment();
+        if (active && segment != prepared) {
+            // The log may allocate only for a new segment. The first checksum is needed later, when a follower lags.
+            prepared = segment;
+            checksum.prepare(segment.buffer());
+        }
         int offset = cache.offsetOf(segment, fromIndex);
         if (offset == MapCache.NONE) {
             offset = active

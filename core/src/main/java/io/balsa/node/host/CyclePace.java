@@ -91,8 +91,9 @@ final class CyclePace {
      * Reads the inputs. If the last cycle had no work, waits for inputs first.
      *
      * @param isPending whether another thread has new work for the cycle; if so, this method does not wait
+     * @param mostWaitNs longest time to wait
      */
-    int takeInArrivals(final BooleanSupplier isPending) {
+    int takeInArrivals(final BooleanSupplier isPending, final long mostWaitNs) {
         if (!wasIdle || !waitsWhenIdle || spins()) {
             endSleep();
             return arrivals.poll();
@@ -102,7 +103,7 @@ final class CyclePace {
             arrivals.cancelWait();
             return arrivals.poll();
         }
-        final int inputs = arrivals.await(beginSleep());
+        final int inputs = arrivals.await(Math.min(beginSleep(), mostWaitNs));
         endSleep();
         return inputs;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
  * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
  *
- * <p>Threading: one thread. Errors: any exception ends the agent with an {@link AgentTerminationException}.
+ * <p>Threading: one thread at a time. Errors: any exception ends the agent with an {@link AgentTerminationException}.
  */
 public final class DutyCycle implements Agent {
     private final CyclePace pace;
@@ -68,7 +68,7 @@ public final class DutyCycle implements Agent {
 
     private int cycle() {
         // Inputs
-        int work = pace.takeInArrivals(isPending) + clients.receive();
+        int work = pace.takeInArrivals(isPending, replica.drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
         replica.compareExceptions();
         work += peers.doWork(nowNs);
@@ -135,7 +135,7 @@ public final class DutyCycle implements Agent {
      * arrives earlier.
      */
     public long beginSleep() {
-        return pace.beginSleep();
+        return Math.min(pace.beginSleep(), replica.drainDueInNs());
     }
 
     /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */

@@ -21,7 +21,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.StageFile;
-import io.balsa.node.ThreadingMode;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
@@ -176,7 +175,7 @@ public final class Host implements AutoCloseable {
     private Agent newDiskAgent(final ReplicaParts parts, final AddressFile addressFile) {
         final List<Agent> agents =
                 new ArrayList<>(List.of(parts.snapshots().agent(), parts.peerIndexes(), addressFile, archive));
-        if (config.threadingMode() != ThreadingMode.SHARED) {
+        if (!PartSettings.hasDiskThreads(config)) {
             agents.add(segmentAgent);
         }
         if (stageTimes.isOn()) {
@@ -245,6 +244,15 @@ public final class Host implements AutoCloseable {
 
     public LogSyncAgent syncAgent() {
         return syncAgent;
+    }
+
+    AdaptiveSync newAdaptiveSync() {
+        return new AdaptiveSync(
+                dutyCycle,
+                syncAgent,
+                syncIdleStrategy,
+                environment.clock(),
+                replica.parts().apply()::queryCount);
     }
 
     IdleStrategy syncIdleStrategy() {

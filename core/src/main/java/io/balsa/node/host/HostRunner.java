@@ -1,10 +1,12 @@
 package io.balsa.node.host;
 
+import io.balsa.log.SyncPolicy;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -61,10 +63,18 @@ public final class HostRunner implements AutoCloseable {
         this.threads = threads;
         this.closeClient = closeClient;
         final boolean threaded = config.threadingMode() != ThreadingMode.INVOKER;
-        final boolean ownDiskThreads = config.threadingMode() == ThreadingMode.SHARED;
-        dutyCycle = threaded ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, host.dutyCycle()) : null;
-        syncCycle =
-                ownDiskThreads ? new AgentRunner(host.syncIdleStrategy(), this::onError, null, host.syncAgent()) : null;
+        final boolean ownDiskThreads = PartSettings.hasDiskThreads(config);
+        if (config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC && config.syncPolicy() != SyncPolicy.NEVER) {
+            final AdaptiveSync shared = host.newAdaptiveSync();
+            dutyCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, shared.mainAgent());
+            syncCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, shared.syncAgent());
+        } else {
+            dutyCycle =
+                    threaded ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, host.dutyCycle()) : null;
+            syncCycle = ownDiskThreads
+                    ? new AgentRunner(host.syncIdleStrategy(), this::onError, null, host.syncAgent())
+                    : null;
+        }
         segmentCycle = ownDiskThreads
                 ? new AgentRunner(host.segmentAgent().idleStrategy(), this::onError, null, host.segmentAgent())
                 : null;

@@ -3,9 +3,11 @@ package io.balsa.node.replica;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.RaftOutput;
 import io.balsa.consensus.Role;
+import io.balsa.consensus.Taken;
 import io.balsa.network.Transport;
 import io.balsa.node.CommandStage;
 import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.WaitingReads;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
@@ -22,6 +24,7 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     private final SnapshotWork snapshots;
     private final RoleChange roleChange;
     private final StageRecorder stageTimes;
+    private final SpareFollowers spares;
     private long committedIndex;
 
     OutputRouter(
@@ -32,7 +35,8 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
             final WaitingReads reads,
             final SnapshotWork snapshots,
             final RoleChange roleChange,
-            final StageRecorder stageTimes) {
+            final StageRecorder stageTimes,
+            final SpareFollowers spares) {
         super(transport, storage.log(), Replica.GROUP_ID, maxAppendBytes);
         this.storage = storage;
         this.apply = apply;
@@ -40,6 +44,7 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
         this.snapshots = snapshots;
         this.roleChange = roleChange;
         this.stageTimes = stageTimes;
+        this.spares = spares;
     }
 
     @Override
@@ -71,6 +76,31 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     @Override
     public void onAppend(final long sequence, final long firstIndex, final long lastIndex) {
         storage.requestSync(sequence);
+    }
+
+    @Override
+    public long sendAppendRequest(
+            final int peerId,
+            final long term,
+            final long prevIndex,
+            final long prevTerm,
+            final long entriesTerm,
+            final int entryCount,
+            final long commitIndex,
+            final long readRound) {
+        if (entryCount > 0 && spares.holds(peerId)) {
+            return Taken.NOTHING;
+        }
+        final long taken = super.sendAppendRequest(
+                peerId, term, prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
+        spares.onSent(taken > 0 ? Taken.bytes(taken) : 0);
+        return taken;
+    }
+
+    @Override
+    public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
+        spares.onFollowerRead();
+        return super.sendReadReply(peerId, term, readId, index);
     }
 
     @Override

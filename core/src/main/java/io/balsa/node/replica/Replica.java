@@ -14,6 +14,7 @@ import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.SnapshotPublisher;
+import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.CommandVersions;
 import io.balsa.node.replica.requests.LeaderClock;
@@ -54,6 +55,7 @@ public final class Replica {
     private final LeadershipNotice leadership;
     private final ReplicaRest rest;
     private final OriginSearch originSearch;
+    private final SpareFollowers spares;
     private final OutputRouter output;
     private final AvailabilityCheck availability;
 
@@ -87,6 +89,8 @@ public final class Replica {
                 new RaftStorage(nodeId, parts.recovery().state(), log, parts.origin(), parts.stamps());
         final RoleChange roleChange =
                 new RoleChange(reads, stageTimes, apply, host.replies(), parts.adminRequests(), parts.counters());
+        spares = new SpareFollowers(
+                raft.status(), PartSettings.spareHoldNs(config), host.clock().nanoTime());
         output = new OutputRouter(
                 peers,
                 PartSettings.maxAppendBytes(config),
@@ -95,7 +99,8 @@ public final class Replica {
                 reads,
                 parts.snapshots(),
                 roleChange,
-                stageTimes);
+                stageTimes,
+                spares);
         parts.reports().connect(output);
         parts.states().connect(output);
         parts.snapshots().connect(new SnapshotPublisher(peers, GROUP_ID), parts.peerOrigins(), parts::onMembership);
@@ -167,7 +172,13 @@ public final class Replica {
      */
     public int drain(final long nowNs) {
         leadership.update(nowNs);
-        return (raft.drain(output) ? 1 : 0) + log.doWork();
+        spares.beforeDrain(nowNs);
+        return (raft.drain(output) ? 1 : 0) + spares.afterDrain() + log.doWork();
+    }
+
+    /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */
+    public long drainDueInNs() {
+        return spares.dueInNs();
     }
 
     /**

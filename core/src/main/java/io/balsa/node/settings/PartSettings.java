@@ -8,6 +8,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.ThreadingMode;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.peers.IndexReportHandler;
 import io.balsa.node.replica.peers.PeerPublisher;
@@ -75,6 +76,18 @@ public final class PartSettings {
     /** Returns the limit for append messages. A follower whose log cannot grow may never have room for a longer message. */
     public static int maxAppendBytes(final NodeConfig config) {
         return Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config));
+    }
+
+    /** Returns how long entries may wait for a spare follower. Other parts expect a healthy follower to be at most a tick behind. */
+    public static long spareHoldNs(final NodeConfig config) {
+        return TimeUnit.MILLISECONDS.toNanos(
+                Math.min(config.get(NodeSetting.APPEND_SPARE_MS), config.get(NodeSetting.TICK_MS)));
+    }
+
+    /** Returns whether syncs, segments and snapshots have their own threads. */
+    public static boolean hasDiskThreads(final NodeConfig config) {
+        return config.threadingMode() == ThreadingMode.SHARED
+                || config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC;
     }
 
     /** Returns when and how the node takes snapshots. */

@@ -45,7 +45,7 @@ class NodeProfileTest {
 
         assertThat(effective)
                 .containsEntry("segment.bytes", "8388608")
-                .containsEntry("threading.mode", "SHARED")
+                .containsEntry("threading.mode", "SHARED_ADAPTIVE_SYNC")
                 .containsEntry("idle.spin.us", "0")
                 .doesNotContainKeys("node.id", "cluster.id", "members", "data.dir");
     }

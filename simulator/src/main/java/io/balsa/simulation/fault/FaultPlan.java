@@ -53,6 +53,7 @@ public final class FaultPlan {
     private boolean hasZones;
     private boolean hasIdleTimes;
     private boolean hasWitnesses;
+    private boolean sparesFollowers;
     /** 0 for any number. */
     private int nodes;
 
@@ -117,6 +118,11 @@ public final class FaultPlan {
 
     FaultPlan withWitnesses() {
         hasWitnesses = true;
+        return this;
+    }
+
+    FaultPlan withSpareFollowers() {
+        sparesFollowers = true;
         return this;
     }
 
@@ -250,6 +256,7 @@ public final class FaultPlan {
         plan.hasIdleTimes = hasIdleTimes;
         plan.hasZones = hasZones;
         plan.hasWitnesses = hasWitnesses;
+        plan.sparesFollowers = sparesFollowers;
         return plan.withCallers(callers).withReaders(readers);
     }
 
@@ -291,6 +298,11 @@ public final class FaultPlan {
     /** Returns whether the last nodes are witnesses, which an operator adds. */
     public boolean hasWitnesses() {
         return hasWitnesses;
+    }
+
+    /** Returns whether leaders hold entries back from followers that no commit needs. Every plan does so with each fifth seed. */
+    public boolean sparesFollowers(final long seed) {
+        return sparesFollowers || seed % 5 == 4;
     }
 
     /** Returns whether there are no faults. */
@@ -395,7 +407,8 @@ public final class FaultPlan {
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
         final List<FaultPlan> plans = all().stream()
-                .filter(plan -> !plan.movesNodes
+                .filter(plan -> !plan.sparesFollowers
+                        && !plan.movesNodes
                         && !plan.hasZones
                         && !plan.hasWitnesses
                         && !plan.hasStories

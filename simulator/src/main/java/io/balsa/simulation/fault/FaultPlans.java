@@ -371,6 +371,16 @@ public final class FaultPlans {
                     .withReadModes()
                     .withReaders(1)
                     .withIdleTimes(),
+            new FaultPlan("spare", 4)
+                    .with(CRASH, ACKNOWLEDGED, 0.5)
+                    .with(CRASH, COMMIT, 0.4)
+                    .with(CRASH_IN_OPERATION, 0.3)
+                    .with(BLACKOUT, 0.3)
+                    .with(SLOW_SYNC, 0.4)
+                    .with(PAUSE, 0.3)
+                    .with(TRANSFER, 0.4)
+                    .withMinorityLeftOut()
+                    .withSpareFollowers(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

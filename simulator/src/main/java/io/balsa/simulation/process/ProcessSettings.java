@@ -50,6 +50,8 @@ final class ProcessSettings {
         }
         if (random.happens(share)) {
             settings.setProperty("threading.mode", ThreadingMode.SHARED_INLINE_SYNC.name());
+        } else if (random.happens(0.5)) {
+            settings.setProperty("threading.mode", ThreadingMode.SHARED_ADAPTIVE_SYNC.name());
         }
         return settings;
     }

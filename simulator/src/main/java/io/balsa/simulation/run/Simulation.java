@@ -85,6 +85,7 @@ final class Simulation {
                 plan.movesNodes(),
                 trace);
         cluster.addCallers(plan.callers());
+        cluster.settings().spareFollowers(plan.sparesFollowers(seed));
         if (plan.isQuiet()) {
             cluster.drawSlowness();
         }

@@ -105,6 +105,7 @@ public final class SimSettings {
     private boolean hasExceptions;
     private @Nullable Priorities priorities;
     private boolean hasZones;
+    private boolean sparesFollowers;
     private boolean hasWitnesses;
     private boolean isOld;
     private boolean isTimed;
@@ -340,6 +341,11 @@ public final class SimSettings {
         return priorities != null;
     }
 
+    /** Sets whether leaders hold entries back from followers that no commit needs. */
+    public void spareFollowers(final boolean isOn) {
+        sparesFollowers = isOn;
+    }
+
     public void useZones() {
         hasZones = true;
     }
@@ -478,7 +484,8 @@ public final class SimSettings {
                 .set(NodeSetting.APPEND_MAX_ENTRIES, random.between(1, 64))
                 .set(NodeSetting.INFLIGHT_MAX, random.between(1, 16))
                 .set(NodeSetting.UNCOMMITTED_MAX, Math.min(load.mostUncommitted(), random.between(32, 256)))
-                .set(NodeSetting.EAGER_COMMIT, random.between(0, 1))
+                .set(NodeSetting.EAGER_COMMIT, sparesFollowers ? 0 : random.between(0, 1))
+                .set(NodeSetting.APPEND_SPARE_MS, sparesFollowers ? NodeSetting.APPEND_SPARE_MS.defaultValue() : 0)
                 .set(NodeSetting.APPLY_BEFORE_PERSIST, random.between(0, 1))
                 .set(NodeSetting.APPLY_BATCH, random.between(1, random.between(1, 64)))
                 .set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)

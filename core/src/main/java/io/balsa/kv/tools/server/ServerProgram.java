@@ -6,6 +6,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.CommandLines;
+import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.SettingsFile;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
@@ -210,11 +211,13 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     private static NodeConfig nodeConfig(final Properties properties) {
-        final NodeConfig nodeConfig = NodeConfig.fromProperties(properties);
+        final NodeConfig nodeConfig =
+                NodeProfile.defaults().properties(properties).build();
         if (nodeConfig.threadingMode() == ThreadingMode.INVOKER) {
             throw new IllegalArgumentException(
                     "this setting is only for nodes embedded in a program: threading.mode=INVOKER; use "
-                            + ThreadingMode.SHARED + " or " + ThreadingMode.SHARED_INLINE_SYNC);
+                            + ThreadingMode.SHARED_ADAPTIVE_SYNC + ", " + ThreadingMode.SHARED + " or "
+                            + ThreadingMode.SHARED_INLINE_SYNC);
         }
         final int responseBytes = nodeConfig.getInt(NodeSetting.MAX_RESPONSE_BYTES);
         if (responseBytes < KvResponseLayout.MIN_CAPACITY) {
@@ -238,7 +241,7 @@ public final class ServerProgram implements Callable<Integer> {
                 "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if others use a different address",
                 "  leader.preferred=IDS              nodes that should lead, the highest priority first, as in 2,3",
                 "  sync.policy=EVERY_BATCH           EVERY_BATCH: sync before acknowledging; NEVER: do not sync the log",
-                "  threading.mode=SHARED             SHARED: a separate thread syncs the log;"
+                "  threading.mode=SHARED_ADAPTIVE_SYNC       or SHARED: a separate thread does all syncs;"
                         + " SHARED_INLINE_SYNC: one thread does everything",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
                 "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/operate/security.md",
