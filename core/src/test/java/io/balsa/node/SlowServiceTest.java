@@ -7,6 +7,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.monitoring.Metric;
+import io.balsa.node.host.BlockedCalls;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
@@ -15,12 +16,15 @@ import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
 import io.balsa.typed.TypedStateMachine;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +52,7 @@ class SlowServiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,local", "3,remote", "3,reader"})
+    @CsvSource({"1,local", "3,remote", "3,reader", "3,rested"})
     void shouldExecuteASlowQueryOnce(final int size, final String way) {
         final ClientConfig.Builder config = start(size, "query");
         if (way.equals("reader")) {
@@ -57,6 +61,9 @@ class SlowServiceTest {
         try (TypedClient<String, String, String> client = new TypedClient<>(
                 way.equals("local") ? BalsaClient.of(nodes.get(0)) : BalsaClient.open(config.build()), TEXT)) {
             client.command("");
+            if (way.equals("rested")) {
+                awaitRest();
+            }
             final CompletableFuture<String> answer = client.queryAsync("");
 
             awaitBlocked("query", 2);
@@ -91,6 +98,27 @@ class SlowServiceTest {
 
             assertThat(answer.join()).isEqualTo("apply");
         }
+    }
+
+    /** Waits until no watch thread has woken up for ten of its usual intervals. */
+    private static void awaitRest() {
+        final List<Thread> threads = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("balsa-watch-"))
+                .toList();
+        final AtomicLong waits = new AtomicLong();
+        final AtomicLong sinceNs = new AtomicLong();
+        assertThat(threads).isNotEmpty();
+        Spin.until(() -> {
+            final long count = threads.stream()
+                    .mapToLong(thread -> ManagementFactory.getThreadMXBean()
+                            .getThreadInfo(thread.getId())
+                            .getWaitedCount())
+                    .sum();
+            if (waits.getAndSet(count) != count) {
+                sinceNs.set(System.nanoTime());
+            }
+            return System.nanoTime() - sinceNs.get() > TimeUnit.MILLISECONDS.toNanos(10 * BlockedCalls.LOOK_MS);
+        });
     }
 
     private void awaitBlocked(final String kind, final double seconds) {
