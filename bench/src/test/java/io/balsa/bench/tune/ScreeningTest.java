@@ -15,7 +15,14 @@ import org.junit.jupiter.api.Test;
 
 class ScreeningTest {
     private static final SearchSpace SPACE =
-            SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), new Properties()), 2);
+            SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), withSyncThread()), 2);
+
+    /** With this mode, the factor "sync" has only one other level. */
+    private static Properties withSyncThread() {
+        final Properties settings = new Properties();
+        settings.setProperty("threading.mode", "SHARED");
+        return settings;
+    }
 
     private static List<Screening.Trial> trials(
             final int blocks, final Function<Candidate, @Nullable Figures> machine) {
