@@ -300,9 +300,9 @@ public final class FaultPlan {
         return hasWitnesses;
     }
 
-    /** Returns whether leaders hold entries back from followers that no commit needs. Every plan does so with each fifth seed. */
+    /** Returns whether leaders hold entries back from followers that no commit needs. Every plan does so with each seventh seed. */
     public boolean sparesFollowers(final long seed) {
-        return sparesFollowers || seed % 5 == 4;
+        return sparesFollowers || seed % 7 == 4;
     }
 
     /** Returns whether there are no faults. */
