@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.log.segment.LogSyncAgent;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -33,11 +34,15 @@ final class AdaptiveSync {
     /** With more entries per sync, the wake-ups hardly count, and the cycle has enough work to do beside a sync. */
     private static final int MOST_ENTRIES = 32;
 
+    /** A leader that syncs reads neither commands nor acknowledgements. This delays commits as soon as several commands overlap. */
+    private static final int MOST_LEADER_ENTRIES = 2;
+
     private final Agent cycle;
     private final LogSyncAgent sync;
     private final IdleStrategy syncIdle;
     private final NanoClock clock;
     private final LongSupplier queryCount;
+    private final BooleanSupplier isLeader;
     private final AtomicBoolean isCycleFree = new AtomicBoolean();
 
     private volatile boolean isInline;
@@ -57,12 +62,14 @@ final class AdaptiveSync {
             final LogSyncAgent sync,
             final IdleStrategy syncIdle,
             final NanoClock clock,
-            final LongSupplier queryCount) {
+            final LongSupplier queryCount,
+            final BooleanSupplier isLeader) {
         this.cycle = cycle;
         this.sync = sync;
         this.syncIdle = syncIdle;
         this.clock = clock;
         this.queryCount = queryCount;
+        this.isLeader = isLeader;
         periodStartNs = clock.nanoTime();
     }
 
@@ -81,7 +88,8 @@ final class AdaptiveSync {
         final long syncs = sync.syncCount() - syncsBefore;
         final long entries = sync.completedSequence() - sequenceBefore;
         final long queries = queryCount.getAsLong() - queriesBefore;
-        suitsLoad = syncs * WATCH_NS > nowNs - periodStartNs && entries <= syncs * MOST_ENTRIES && queries == 0;
+        final int mostEntries = isLeader.getAsBoolean() ? MOST_LEADER_ENTRIES : MOST_ENTRIES;
+        suitsLoad = syncs * WATCH_NS > nowNs - periodStartNs && entries <= syncs * mostEntries && queries == 0;
         periodStartNs = nowNs;
         syncsBefore += syncs;
         sequenceBefore += entries;

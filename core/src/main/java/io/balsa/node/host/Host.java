@@ -252,7 +252,8 @@ public final class Host implements AutoCloseable {
                 syncAgent,
                 syncIdleStrategy,
                 environment.clock(),
-                replica.parts().apply()::queryCount);
+                replica.parts().apply()::queryCount,
+                replica.parts().raft()::isLeader);
     }
 
     IdleStrategy syncIdleStrategy() {
