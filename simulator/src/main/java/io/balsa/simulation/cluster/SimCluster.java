@@ -198,6 +198,12 @@ public final class SimCluster {
         machines.forEach(SimMachine::configure);
     }
 
+    /** Leaders hold entries back from followers that no commit needs. Call this before the nodes start. */
+    public void spareFollowers() {
+        settings.spareFollowers();
+        machines.forEach(SimMachine::configure);
+    }
+
     /** Clients read in all modes. The clocks of the nodes differ almost as much as leases allow. Call this before {@link #addListeners}. */
     public void readInAllModes() {
         settings.readInAllModes();

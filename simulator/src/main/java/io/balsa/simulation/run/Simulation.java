@@ -85,7 +85,9 @@ final class Simulation {
                 plan.movesNodes(),
                 trace);
         cluster.addCallers(plan.callers());
-        cluster.settings().spareFollowers(plan.sparesFollowers(seed));
+        if (plan.sparesFollowers(seed)) {
+            cluster.spareFollowers();
+        }
         if (plan.isQuiet()) {
             cluster.drawSlowness();
         }

@@ -341,9 +341,9 @@ public final class SimSettings {
         return priorities != null;
     }
 
-    /** Sets whether leaders hold entries back from followers that no commit needs. */
-    public void spareFollowers(final boolean isOn) {
-        sparesFollowers = isOn;
+    /** Leaders hold entries back from followers that no commit needs. */
+    public void spareFollowers() {
+        sparesFollowers = true;
     }
 
     public void useZones() {
