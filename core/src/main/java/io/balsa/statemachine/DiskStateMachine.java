@@ -1,0 +1,79 @@
+package io.balsa.statemachine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state machine that keeps its state in files, usually in a database. The state may be larger than the memory. After a restart, the state
+ * machine gets only the entries that its files do not contain. The module {@code balsa-rocksdb} implements this interface for RocksDB.
+ *
+ * <p>The node keeps sessions, responses, timers and events in memory. To recover them, it gives the state machine a <em>record</em> of each
+ * batch. The state machine stores the record with the changes of the batch, and returns it after a restart. It never looks into a record.
+ *
+ * <p>Checkpoints replace {@link #beginSnapshot} and {@link #loadSnapshot}.
+ *
+ * <p>Threading: as for {@link StateMachine}. Only {@link Checkpoint#finish} runs at the same time as other calls.
+ *
+ * <p>Errors: if a checkpoint fails, the node tries again later. An exception from another method of this interface stops the node. So does an
+ * exception from a command, a timer or a session callback, if an {@link ApplyException} is among its causes. Report each disk error that way.
+ */
+public interface DiskStateMachine extends StateMachine {
+    /**
+     * Opens the state. The node calls this once, before any command or query.
+     *
+     * @param folder an existing folder in the data directory that belongs to this state machine; empty at the first start
+     * @return the index of the last {@link #writeBatch} that the state contains, or 0 for an empty state
+     */
+    long open(Path folder) throws IOException;
+
+    /**
+     * Stores the index, the record and all changes since the previous call in one atomic write. The write need not be synced. A crash may
+     * lose the latest writes, but never a part of a write, and never a write before one that survives.
+     *
+     * <p>No change may become durable before this call. Do not write in {@link #onBatchEnd}, which may be called in the middle of an entry.
+     * Commands and queries must see the changes that are not written yet.
+     *
+     * @param index index of the last entry of the batch; higher than in the previous call
+     * @param record borrowed until the method returns. Records differ between nodes, so they must not be part of a hash of the state
+     */
+    void writeBatch(long index, DirectBuffer record, int offset, int length) throws IOException;
+
+    /** Returns the stored record with the lowest index that is at least {@code index}, or null if there is none. */
+    byte @Nullable [] readRecord(long index) throws IOException;
+
+    /** Deletes the records with a lower index than the given one. The deletion may wait for the next {@link #writeBatch}. */
+    void deleteRecords(long untilIndexExclusive) throws IOException;
+
+    /**
+     * Starts a checkpoint: a set of files with exactly the state, the index and the records after the last {@link #writeBatch}. No unwritten
+     * changes exist at this call. Commands wait until it returns, so leave slow work to {@link Checkpoint#finish} if possible. At most one
+     * checkpoint is unfinished at a time.
+     *
+     * <p>Use hard links for files that never change, and copy the others. The files of a checkpoint must never change afterwards.
+     *
+     * @param folder the folder to create and to fill, without subfolders; on the same file system as the state
+     */
+    Checkpoint beginCheckpoint(Path folder) throws IOException;
+
+    /**
+     * Replaces the open state with a checkpoint, which may come from another node, and discards unwritten changes. Link or copy the files,
+     * and leave the checkpoint unchanged. If the node crashes during this call, it empties the folder of the state before the next
+     * {@link #open}, and calls this method again. So the method need not be atomic, but the new state must be durable when it returns.
+     *
+     * @param checkpoint the folder of the checkpoint; an empty folder stands for the empty state
+     * @return the index of the new state, as for {@link #open}
+     */
+    long restore(Path checkpoint) throws IOException;
+
+    /** The remaining work of a checkpoint. */
+    @FunctionalInterface
+    interface Checkpoint {
+        /**
+         * Completes the files of the checkpoint; the node then syncs them. The snapshot thread calls this once, while further commands are
+         * applied. If the node stops first, it does not call this method.
+         */
+        void finish() throws IOException;
+    }
+}
