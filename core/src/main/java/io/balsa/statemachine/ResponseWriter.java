@@ -1,5 +1,7 @@
 package io.balsa.statemachine;
 
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -25,4 +27,22 @@ public interface ResponseWriter {
      * @throws IllegalArgumentException if the length is negative
      */
     void length(int length);
+
+    /**
+     * Answers a query later, on another thread. Meanwhile, the node applies commands and runs other queries. Call this at most once, as the
+     * last step of {@link StateMachine#query}.
+     *
+     * <p>The answer is linearizable if it comes from one consistent state that is not older than the state during {@code query}. So take a
+     * view there, such as a snapshot of the database. Also copy the bytes of the query, which are only borrowed. The view must stay
+     * readable while the node replaces the state with a snapshot, and {@link StateMachine#close} must wait for running answers.
+     *
+     * <p>Up to 256 answers can be open, fewer if {@code max.response.bytes} is above 64 KiB. Further queries wait. For a command, and
+     * outside a node, this method runs the answer at once on the calling thread.
+     *
+     * @param executor must run the task once, or throw an exception, which this method passes on
+     * @param answer writes the response to the writer that it gets. If it throws an exception, the query fails as usual
+     */
+    default void later(final Executor executor, final Consumer<ResponseWriter> answer) {
+        answer.accept(this);
+    }
 }
