@@ -37,6 +37,7 @@
     <module>etcd</module>
     <module>simulator</module>
     <module>testkit</module>
+    <module>rocksdb</module>
     <module>examples</module>
     <module>codecs</module>
     <module>micrometer</module>
@@ -78,6 +79,7 @@
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.17</slf4j.version>
     <commons-statistics.version>1.2</commons-statistics.version>
@@ -168,6 +170,11 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-codecs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

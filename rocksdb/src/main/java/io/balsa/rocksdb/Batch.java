@@ -1,0 +1,37 @@
+package io.balsa.rocksdb;
+
+/**
+ * Collects the changes of a command, a timer or a session callback. Reads see these changes at once. If the callback throws an exception, its
+ * writes, timers and events are all discarded.
+ *
+ * <p>Threading: the thread of the callback. Ownership: borrowed until the callback returns. The batch copies arrays, so the caller may reuse them.
+ */
+public interface Batch extends StateReader {
+    /** Sets the value of a key. */
+    void put(byte[] key, byte[] value);
+
+    /** Deletes a key, if it exists. */
+    void delete(byte[] key);
+
+    /**
+     * Starts a timer or changes its time, see {@link io.balsa.statemachine.Timers#schedule}.
+     *
+     * @throws IllegalStateException if the state machine does not implement {@link io.balsa.statemachine.TimedStateMachine}
+     */
+    void schedule(long timerId, long timeMs);
+
+    /**
+     * Stops a timer, if it exists.
+     *
+     * @throws IllegalStateException if the state machine does not implement {@link io.balsa.statemachine.TimedStateMachine}
+     */
+    void cancel(long timerId);
+
+    /**
+     * Sends an event to the client of a session, see {@link io.balsa.statemachine.Events}.
+     *
+     * @throws IllegalArgumentException if the event is longer than {@link io.balsa.statemachine.Events#MAX_LENGTH}
+     * @throws IllegalStateException if the state machine does not implement {@link io.balsa.statemachine.SessionStateMachine}
+     */
+    void send(long sessionId, byte[] event);
+}

@@ -1,0 +1,137 @@
+package io.balsa.rocksdb;
+
+import io.balsa.statemachine.Events;
+import io.balsa.statemachine.Timers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Makes each call of the service atomic. The database can undo writes. Timers and events cannot be undone, so they wait for the end of the call. */
+final class CallBatch implements Batch {
+    private final List<Runnable> effects = new ArrayList<>();
+    private @Nullable Database database;
+    private @Nullable Timers timers;
+    private @Nullable Events events;
+    private boolean isChanging;
+
+    void use(final Database opened) {
+        database = opened;
+    }
+
+    void use(final Timers newTimers) {
+        timers = newTimers;
+    }
+
+    void use(final Events newEvents) {
+        events = newEvents;
+    }
+
+    Database database() {
+        if (database == null) {
+            throw new IllegalStateException("the database is not open; pass the state machine to RaftNode.launch");
+        }
+        return database;
+    }
+
+    void closeDatabase(final boolean flushes) {
+        final Database closing = database;
+        database = null;
+        if (closing != null) {
+            closing.close(flushes);
+        }
+    }
+
+    void begin() {
+        isChanging = true;
+    }
+
+    /** Keeps the changes of a call that has returned normally. */
+    void commit() {
+        database().checkIntact();
+        for (int i = 0; i < effects.size(); i++) {
+            effects.get(i).run();
+        }
+        database().keepChanges();
+    }
+
+    /** Ends each call, and discards the changes that were not committed. Throws if the service has hidden a disk error. */
+    void end() {
+        isChanging = false;
+        effects.clear();
+        database().undoChanges();
+    }
+
+    @Override
+    public byte @Nullable [] get(final byte[] key) {
+        return database().get(key);
+    }
+
+    @Override
+    public List<Map.Entry<byte[], byte[]>> scan(
+            final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("the limit of a scan is negative: limit=" + limit);
+        }
+        final List<Map.Entry<byte[], byte[]>> found = new ArrayList<>();
+        database().scan(from, untilExclusive, limit, (key, value) -> found.add(Map.entry(key, value)));
+        return found;
+    }
+
+    @Override
+    public long timeMs() {
+        return timers == null ? 0 : timers.timeMs();
+    }
+
+    @Override
+    public void put(final byte[] key, final byte[] value) {
+        checkChanging();
+        database().put(key, value);
+    }
+
+    @Override
+    public void delete(final byte[] key) {
+        checkChanging();
+        database().delete(key);
+    }
+
+    @Override
+    public void schedule(final long timerId, final long timeMs) {
+        final Timers target = declared(timers, "TimedStateMachine");
+        effects.add(() -> target.schedule(timerId, timeMs));
+    }
+
+    @Override
+    public void cancel(final long timerId) {
+        final Timers target = declared(timers, "TimedStateMachine");
+        effects.add(() -> target.cancel(timerId));
+    }
+
+    @Override
+    public void send(final long sessionId, final byte[] event) {
+        final Events target = declared(events, "SessionStateMachine");
+        if (event.length > Events.MAX_LENGTH) {
+            throw new IllegalArgumentException(
+                    "the event is too long: length=" + event.length + ", max=" + Events.MAX_LENGTH);
+        }
+        final UnsafeBuffer copy = new UnsafeBuffer(event.clone());
+        effects.add(() -> target.send(sessionId, copy, 0, copy.capacity()));
+    }
+
+    private <T> T declared(final @Nullable T service, final String type) {
+        checkChanging();
+        if (service == null) {
+            throw new IllegalStateException(
+                    "the state machine is not a " + type + "; add `implements " + type + "` to its class");
+        }
+        return service;
+    }
+
+    private void checkChanging() {
+        if (!isChanging) {
+            throw new IllegalStateException(
+                    "only a command, a timer or a session callback may change the state; do not keep the batch");
+        }
+    }
+}

@@ -1,0 +1,304 @@
+package io.balsa.rocksdb;
+
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.StateHash;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteBatchWithIndex;
+import org.rocksdb.WriteOptions;
+
+/**
+ * An open database with the changes that are not written yet. The documentation of the package shows its keys.
+ *
+ * <p>The first error of RocksDB is final: nothing is read or written afterwards. Threading: one thread at a time.
+ */
+final class Database {
+    static final byte[] HEAD_KEY = {};
+
+    private static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
+    /** Upper limit of the bytes that a write buffer needs for an entry, besides its key and value. */
+    private static final int ENTRY_OVERHEAD_BYTES = 64;
+    /** The check for errors of background threads takes a lock of the database, so not every write makes it. */
+    private static final int WRITES_PER_CHECK = 64;
+
+    private final Path folder;
+    private final DatabaseOptions options;
+    private final RocksDB rocks;
+    private final ColumnFamilyHandle ofService;
+    private final ColumnFamilyHandle ofNode;
+    private final ReadOptions reading;
+    private final WriteOptions writing;
+    private final WriteBatchWithIndex unwritten;
+    private final CRC32C checksum = new CRC32C();
+    private final ByteBuffer head = ByteBuffer.allocate(2 * Long.BYTES);
+    private final ByteBuffer recordKey = ByteBuffer.allocateDirect(Long.BYTES);
+    private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 12);
+
+    private long index;
+    private long changesHash;
+    private long unwrittenBytes;
+    private long writes;
+    private boolean hasSavePoint;
+    private long hashAtSavePoint;
+    private @Nullable LinkedCheckpoint checkpoint;
+    private @Nullable ApplyException failure;
+
+    /** Opens or creates the database, which then owns the options. */
+    Database(final Path folder, final DatabaseOptions options) throws IOException {
+        this.folder = folder;
+        this.options = options;
+        final List<ColumnFamilyHandle> families = new ArrayList<>();
+        RocksDB opened = null;
+        try {
+            opened = options.open(folder, families);
+            opened.get(families.get(1), HEAD_KEY, head.array());
+        } catch (final RocksDBException e) {
+            CloseHelper.closeAll(opened, options);
+            throw new IOException(describe(e), e);
+        }
+        rocks = opened;
+        ofService = families.get(0);
+        ofNode = families.get(1);
+        reading = new ReadOptions();
+        writing = new WriteOptions().setDisableWAL(true);
+        unwritten = new WriteBatchWithIndex(true);
+        index = head.getLong(0);
+        changesHash = head.getLong(Long.BYTES);
+    }
+
+    long index() {
+        return index;
+    }
+
+    long changesHash() {
+        return changesHash;
+    }
+
+    byte @Nullable [] get(final byte[] key) {
+        checkIntact();
+        try {
+            return unwritten.getFromBatchAndDB(rocks, reading, key);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    void scan(
+            final byte[] from,
+            final byte @Nullable [] until,
+            final long limit,
+            final BiConsumer<byte[], byte[]> found) {
+        checkIntact();
+        if (limit == 0 || (until != null && Arrays.compareUnsigned(from, until) >= 0)) {
+            return;
+        }
+        try (Slice end = until == null ? null : new Slice(until);
+                ReadOptions range = end == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(end);
+                RocksIterator keys = unwritten.newIteratorWithBase(ofService, rocks.newIterator(range), range)) {
+            long count = 0;
+            for (keys.seek(from); keys.isValid(); keys.next()) {
+                found.accept(keys.key(), keys.value());
+                if (++count == limit) {
+                    break;
+                }
+            }
+            keys.status();
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    void put(final byte[] key, final byte[] value) {
+        beforeChange(mix(mix(StateHash.SEED, key), value), (long) key.length + value.length);
+        try {
+            unwritten.put(key, value);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    void delete(final byte[] key) {
+        beforeChange(mix(StateHash.SEED, key), key.length);
+        try {
+            unwritten.delete(key);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    private void beforeChange(final long hash, final long lengthBytes) {
+        if (!hasSavePoint) {
+            unwritten.setSavePoint();
+            hashAtSavePoint = changesHash;
+            hasSavePoint = true;
+        }
+        changesHash += hash;
+        unwrittenBytes += lengthBytes + ENTRY_OVERHEAD_BYTES;
+    }
+
+    /** Keeps all changes so far, so that {@link #undoChanges} does not affect them. */
+    void keepChanges() {
+        if (hasSavePoint) {
+            hasSavePoint = false;
+            try {
+                unwritten.popSavePoint();
+            } catch (final RocksDBException e) {
+                throw fail(e);
+            }
+        }
+    }
+
+    void undoChanges() {
+        checkIntact();
+        if (hasSavePoint) {
+            hasSavePoint = false;
+            changesHash = hashAtSavePoint;
+            try {
+                unwritten.rollbackToSavePoint();
+            } catch (final RocksDBException e) {
+                throw fail(e);
+            }
+        }
+    }
+
+    void write(final long newIndex, final DirectBuffer record, final int offset, final int length) {
+        checkIntact();
+        if (recordValue.capacity() < length) {
+            recordValue = ByteBuffer.allocateDirect(Math.max(length, 2 * recordValue.capacity()));
+        }
+        record.getBytes(offset, recordValue.clear(), length);
+        if (checkpoint != null) {
+            checkpoint.beforeWrite(unwrittenBytes + length + 2 * ENTRY_OVERHEAD_BYTES);
+        }
+        try {
+            if (++writes % WRITES_PER_CHECK == 0) {
+                checkBackground(rocks);
+            }
+            unwritten.put(ofNode, recordKey.clear().putLong(0, newIndex), recordValue.flip());
+            unwritten.put(
+                    ofNode,
+                    HEAD_KEY,
+                    head.putLong(0, newIndex).putLong(Long.BYTES, changesHash).array());
+            rocks.write(writing, unwritten);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+        unwritten.clear();
+        unwrittenBytes = 0;
+        index = newIndex;
+    }
+
+    byte @Nullable [] readRecord(final long fromIndex) {
+        try (RocksIterator records = rocks.newIterator(ofNode)) {
+            records.seek(keyOf(fromIndex));
+            records.status();
+            return records.isValid() ? records.value() : null;
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    void deleteRecords(final long untilIndexExclusive) {
+        checkIntact();
+        try {
+            rocks.deleteRange(ofNode, writing, keyOf(0), keyOf(untilIndexExclusive));
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    LinkedCheckpoint beginCheckpoint(final Path target) {
+        checkIntact();
+        cancelCheckpoint();
+        try {
+            flush(false);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+        checkpoint = new LinkedCheckpoint(rocks, ofNode, index, folder, target, options.writeBufferBytes() / 2);
+        return checkpoint;
+    }
+
+    /** Returns a hash of all keys and values. */
+    long contentHash() {
+        final long[] hash = {StateHash.SEED};
+        scan(new byte[0], null, Long.MAX_VALUE, (key, value) -> hash[0] = mix(mix(hash[0], key), value));
+        return hash[0];
+    }
+
+    void checkIntact() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** After a compaction has failed on a full disk, RocksDB accepts writes for a while, and then blocks them without an error. */
+    static void checkBackground(final RocksDB rocks) throws RocksDBException {
+        if (rocks.getLongProperty("rocksdb.background-errors") > 0) {
+            throw new RocksDBException("a flush or a compaction failed, see the file LOG");
+        }
+    }
+
+    /** Closes the database, and discards unwritten changes. A flush makes the next start faster. */
+    void close(final boolean flushes) {
+        cancelCheckpoint();
+        try {
+            if (flushes && failure == null) {
+                flush(true);
+            }
+        } catch (final RocksDBException e) {
+            LOG.log(System.Logger.Level.WARNING, describe(e));
+        } finally {
+            CloseHelper.closeAll(unwritten, reading, writing, rocks, options);
+        }
+    }
+
+    private void cancelCheckpoint() {
+        if (checkpoint != null) {
+            checkpoint.cancel();
+        }
+    }
+
+    private void flush(final boolean waits) throws RocksDBException {
+        try (FlushOptions flush = new FlushOptions().setWaitForFlush(waits).setAllowWriteStall(true)) {
+            rocks.flush(flush, List.of(ofService, ofNode));
+        }
+    }
+
+    private long mix(final long hash, final byte[] bytes) {
+        checksum.reset();
+        checksum.update(Objects.requireNonNull(bytes, "a key or a value is null"));
+        return StateHash.mix(hash, ((long) bytes.length << Integer.SIZE) | checksum.getValue());
+    }
+
+    private ApplyException fail(final RocksDBException cause) {
+        failure = new ApplyException(describe(cause), cause);
+        return failure;
+    }
+
+    private String describe(final RocksDBException cause) {
+        return "RocksDB failed: folder=" + folder + ", cause=" + cause.getMessage()
+                + "; free or repair the disk, and restart the node. If a file is damaged, replace the data of this node";
+    }
+
+    private static byte[] keyOf(final long index) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
+    }
+}

@@ -1,0 +1,75 @@
+package io.balsa.rocksdb;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.RocksDB;
+
+/** Handles the files of RocksDB. Tables never change, so a database shares them with its checkpoints. The other files are small, and are copied. */
+final class DatabaseFiles {
+    private DatabaseFiles() {}
+
+    /** Loads the native library. RocksDB itself would leave a copy in the temporary folder each time the process is killed. */
+    static synchronized void loadLibrary() throws IOException {
+        if (RocksDB.rocksdbVersion() == null && System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
+            final Path unpacked = Files.createTempDirectory("balsa-rocksdb");
+            try {
+                NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
+            } finally {
+                IoUtil.delete(unpacked.toFile(), true);
+            }
+        }
+        RocksDB.loadLibrary();
+    }
+
+    /** Creates a checkpoint from the files of a running database. */
+    static void link(final Path folder, final RocksDB.LiveFiles live, final Path checkpoint) throws IOException {
+        Files.createDirectories(checkpoint);
+        for (final String file : live.files) {
+            final String name = file.substring(file.lastIndexOf('/') + 1);
+            if (isTable(name)) {
+                Files.createLink(checkpoint.resolve(name), folder.resolve(name));
+            } else if (name.startsWith("MANIFEST")) {
+                // The database may have extended its manifest since, or have started another one.
+                try (InputStream manifest = Files.newInputStream(folder.resolve(name))) {
+                    Files.write(checkpoint.resolve(name), manifest.readNBytes(Math.toIntExact(live.manifestFileSize)));
+                }
+                Files.writeString(checkpoint.resolve("CURRENT"), name + "\n");
+            }
+        }
+    }
+
+    /** Replaces the files of a closed database. RocksDB syncs the folder when it opens the database. */
+    static void restore(final Path checkpoint, final Path folder) throws IOException {
+        for (final Path file : list(folder)) {
+            Files.delete(file);
+        }
+        for (final Path file : list(checkpoint)) {
+            final Path target = folder.resolve(file.getFileName());
+            if (isTable(file.toString())) {
+                Files.createLink(target, file);
+            } else {
+                try (FileChannel copy = FileChannel.open(Files.copy(file, target), StandardOpenOption.WRITE)) {
+                    copy.force(true);
+                }
+            }
+        }
+    }
+
+    private static boolean isTable(final String name) {
+        return name.endsWith(".sst") || name.endsWith(".blob");
+    }
+
+    private static List<Path> list(final Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.balsa.rocksdb;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/** The settings of RocksDB. They hold native memory, and must outlive the database. */
+final class DatabaseOptions implements AutoCloseable {
+    private static final long MIB = 1 << 20;
+
+    private final LRUCache cache;
+    private final BloomFilter filter = new BloomFilter(10);
+    private final Options options = new Options();
+    private final ColumnFamilyOptions ofNode;
+    private final ColumnFamilyOptions ofService;
+    private final DBOptions ofDatabase;
+
+    DatabaseOptions(final long memoryBytes, final Consumer<Options> changes) {
+        // One half is the cache. The other half is for two column families with two write buffers each.
+        cache = new LRUCache(memoryBytes / 2, -1, false, 0.5);
+        options.setWriteBufferSize(memoryBytes / 8)
+                .setMaxWriteBufferNumber(2)
+                .setTableFormatConfig(tables())
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setLevelCompactionDynamicLevelBytes(true)
+                // A sync of the Raft log must not wait behind a whole table file.
+                .setBytesPerSync(MIB)
+                .setAllowFAllocate(false)
+                // Each checkpoint copies the manifest.
+                .setMaxManifestFileSize(MIB)
+                .setMaxLogFileSize(4 * MIB)
+                .setKeepLogFileNum(3);
+        ofNode = new ColumnFamilyOptions(options);
+        changes.accept(options);
+        // Checkpoints need each full write buffer to be flushed at once.
+        ofService = new ColumnFamilyOptions(options).setMinWriteBufferNumberToMerge(1);
+        ofDatabase = new DBOptions(options)
+                .setCreateIfMissing(true)
+                .setCreateMissingColumnFamilies(true)
+                .setAtomicFlush(true)
+                .setParanoidChecks(true)
+                .setMaxBgErrorResumeCount(0)
+                .setAvoidFlushDuringShutdown(true);
+    }
+
+    /** Indexes and filters grow with the state. So they live in the cache, in small parts. */
+    private BlockBasedTableConfig tables() {
+        return new BlockBasedTableConfig()
+                // A fixed format lets nodes with different versions of RocksDB read each other's checkpoints.
+                .setFormatVersion(6)
+                .setBlockCache(cache)
+                .setFilterPolicy(filter)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setPinL0FilterAndIndexBlocksInCache(true);
+    }
+
+    /** Opens the database, and adds the column families of the service and of the node to the list. */
+    RocksDB open(final Path folder, final List<ColumnFamilyHandle> families) throws RocksDBException {
+        return RocksDB.open(
+                ofDatabase,
+                folder.toString(),
+                List.of(
+                        new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, ofService),
+                        new ColumnFamilyDescriptor("balsa".getBytes(US_ASCII), ofNode)),
+                families);
+    }
+
+    long writeBufferBytes() {
+        return Math.min(ofService.writeBufferSize(), ofNode.writeBufferSize());
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(ofDatabase, ofService, ofNode, options, filter, cache);
+    }
+}

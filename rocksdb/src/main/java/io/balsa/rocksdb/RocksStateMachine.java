@@ -1,0 +1,195 @@
+package io.balsa.rocksdb;
+
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.Events;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.SessionEnd;
+import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.statemachine.Timers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+
+/**
+ * A state machine that keeps its state in RocksDB. A subclass applies commands to a {@link Batch}, and answers queries. This class writes the
+ * batches, takes checkpoints and recovers. {@link TypedRocksStateMachine} does the same with objects instead of buffers.
+ *
+ * <p>Keep all replicated state in the database. Fields of a subclass are not restored after a restart, and not sent to other nodes.
+ *
+ * <p>To use timers, declare {@link TimedStateMachine} in the subclass. To use sessions and events, declare {@link SessionStateMachine}. This
+ * class has the methods of both interfaces, and calls their overloads with a batch.
+ *
+ * <p>Threading: called by one thread at a time. Errors: a callback that throws an exception leaves no change. A disk error stops the replica.
+ */
+public abstract class RocksStateMachine implements DiskStateMachine {
+    private static final long DEFAULT_MEMORY_BYTES = 256 << 20;
+    private static final long MIN_MEMORY_BYTES = 1 << 20;
+
+    final CallBatch calls = new CallBatch();
+
+    private final long memoryBytes;
+    private @Nullable Path stateFolder;
+
+    /** Creates a state machine with 256 MiB for the cache and the write buffers. */
+    protected RocksStateMachine() {
+        this(DEFAULT_MEMORY_BYTES);
+    }
+
+    /**
+     * Creates a state machine. The node opens its database.
+     *
+     * @param memoryBytes native memory for the cache and the write buffers, at least 1 MiB; may differ between nodes
+     */
+    protected RocksStateMachine(final long memoryBytes) {
+        if (memoryBytes < MIN_MEMORY_BYTES) {
+            throw new IllegalArgumentException(
+                    "too little memory for RocksDB: memoryBytes=" + memoryBytes + ", min=" + MIN_MEMORY_BYTES);
+        }
+        this.memoryBytes = memoryBytes;
+    }
+
+    /** Applies a committed command, and writes its response. May throw a {@link io.balsa.statemachine.CommandRejectedException} at any point. */
+    protected abstract void apply(CommittedCommand command, Batch batch, ResponseWriter response);
+
+    /** Answers a query. */
+    protected abstract void query(
+            DirectBuffer query, int offset, int length, StateReader state, ResponseWriter response);
+
+    /** Handles an expired timer, see {@link TimedStateMachine#onTimer}. The default does nothing. */
+    protected void onTimer(final long timerId, final long expiryMs, final Batch batch) {}
+
+    /** Handles a new session, see {@link SessionStateMachine#onSessionOpened}. The default does nothing. */
+    protected void onSessionOpened(final long sessionId, final Batch batch) {}
+
+    /** Handles the end of a session, see {@link SessionStateMachine#onSessionClosed}. The default does nothing. */
+    protected void onSessionClosed(final long sessionId, final SessionEnd reason, final Batch batch) {}
+
+    /**
+     * Changes the settings of RocksDB, each time the database is opened. The default changes nothing. Do not set a comparator, other folders,
+     * or anything that drops keys, such as a compaction filter. The settings that recovery needs are applied afterwards.
+     *
+     * @param options the defaults of this class; borrowed until the method returns
+     */
+    protected void configure(final Options options) {}
+
+    /** Returns the state for other callbacks of the node, such as {@link #checkAdministrator}. Other threads must not use it. */
+    protected final StateReader state() {
+        return calls;
+    }
+
+    @Override
+    public final void apply(final CommittedCommand command, final ResponseWriter response) {
+        calls.begin();
+        try {
+            apply(command, calls, response);
+            calls.commit();
+        } finally {
+            calls.end();
+        }
+    }
+
+    @Override
+    public final void query(
+            final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+        try {
+            query(query, offset, length, calls, response);
+        } finally {
+            calls.database().checkIntact();
+        }
+    }
+
+    /** Implements {@link TimedStateMachine#useTimers}. */
+    public final void useTimers(final Timers timers) {
+        calls.use(timers);
+    }
+
+    /** Implements {@link TimedStateMachine#onTimer}. */
+    public final void onTimer(final long timerId, final long expiryMs) {
+        atomically(() -> onTimer(timerId, expiryMs, calls));
+    }
+
+    /** Implements {@link SessionStateMachine#useEvents}. */
+    public final void useEvents(final Events events) {
+        calls.use(events);
+    }
+
+    /** Implements {@link SessionStateMachine#onSessionOpened}. */
+    public final void onSessionOpened(final long sessionId) {
+        atomically(() -> onSessionOpened(sessionId, calls));
+    }
+
+    /** Implements {@link SessionStateMachine#onSessionClosed}. */
+    public final void onSessionClosed(final long sessionId, final SessionEnd reason) {
+        atomically(() -> onSessionClosed(sessionId, reason, calls));
+    }
+
+    private void atomically(final Runnable call) {
+        calls.begin();
+        try {
+            call.run();
+            calls.commit();
+        } finally {
+            calls.end();
+        }
+    }
+
+    /** Returns a hash of all puts and deletes so far, in any order. A build that writes other bytes needs a higher {@link #commandVersion}. */
+    @Override
+    public long quickHash() {
+        // With 0, the node would call stateHash.
+        return calls.database().changesHash() | 1;
+    }
+
+    /** Returns a hash of all keys and values. It reads the whole database, so it is meant for tests. */
+    @Override
+    public long stateHash() {
+        return calls.database().contentHash();
+    }
+
+    @Override
+    public final long open(final Path folder) throws IOException {
+        DatabaseFiles.loadLibrary();
+        calls.use(new Database(folder, new DatabaseOptions(memoryBytes, this::configure)));
+        stateFolder = folder;
+        return calls.database().index();
+    }
+
+    @Override
+    public final void writeBatch(final long index, final DirectBuffer record, final int offset, final int length) {
+        calls.database().write(index, record, offset, length);
+    }
+
+    @Override
+    public final byte @Nullable [] readRecord(final long index) {
+        return calls.database().readRecord(index);
+    }
+
+    @Override
+    public final void deleteRecords(final long untilIndexExclusive) {
+        calls.database().deleteRecords(untilIndexExclusive);
+    }
+
+    @Override
+    public final Checkpoint beginCheckpoint(final Path folder) {
+        return calls.database().beginCheckpoint(folder);
+    }
+
+    @Override
+    public final long restore(final Path checkpoint) throws IOException {
+        final Path folder = Objects.requireNonNull(stateFolder, "the database was never opened");
+        calls.closeDatabase(false);
+        DatabaseFiles.restore(checkpoint, folder);
+        return open(folder);
+    }
+
+    /** Flushes and closes the database. A subclass that overrides this method must call it. */
+    @Override
+    public void close() {
+        calls.closeDatabase(true);
+    }
+}

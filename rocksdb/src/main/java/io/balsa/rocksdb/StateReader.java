@@ -1,0 +1,28 @@
+package io.balsa.rocksdb;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the keys of a {@link RocksStateMachine}. Keys are sorted as unsigned bytes.
+ *
+ * <p>Threading: the thread of the callback. Ownership: borrowed until the callback returns; returned arrays belong to the caller.
+ *
+ * <p>Errors: a disk error causes an {@link io.balsa.statemachine.ApplyException}. It stops the replica, even if the caller catches it.
+ */
+public interface StateReader {
+    /** Returns the value of a key, or null if the key does not exist. */
+    byte @Nullable [] get(byte[] key);
+
+    /**
+     * Returns the first keys of a range with their values, in ascending order. To continue, append a zero byte to the last key.
+     *
+     * @param untilExclusive end of the range; null for no end
+     * @param limit maximum number of keys, at least 0
+     */
+    List<Map.Entry<byte[], byte[]>> scan(byte[] from, byte @Nullable [] untilExclusive, int limit);
+
+    /** Returns the {@linkplain io.balsa.statemachine.Timers#timeMs time of the cluster}, or 0 if the state machine does not use the clock. */
+    long timeMs();
+}
