@@ -5,6 +5,7 @@ import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.apply.disk.DiskState;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
@@ -18,6 +19,8 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.Timers;
 import io.balsa.statemachine.UnknownVersionException;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -76,6 +79,7 @@ public final class ApplyAgent implements Agent {
     private boolean hasChanged;
 
     private long appliedTerm;
+    private @Nullable DiskState diskState;
     private @Nullable ApplyException failure;
 
     /**
@@ -133,6 +137,34 @@ public final class ApplyAgent implements Agent {
      */
     public void limitTime(final NanoClock clock, final long maxNs) {
         limit.limitTime(clock, maxNs);
+    }
+
+    /** Sets the state of a {@link io.balsa.statemachine.DiskStateMachine}. Called before the first entry or snapshot. */
+    public void keepOnDisk(final DiskState state) {
+        diskState = state;
+        state.effects().replayInto(clock, events);
+        calls.useEffects(state.effects());
+    }
+
+    /** Returns the state on disk, or null for a state machine in memory. Any thread may call this. */
+    public @Nullable DiskState diskState() {
+        return diskState;
+    }
+
+    /**
+     * Brings sessions, timers and events to the index of the state on disk. Called at the start of the node, after the snapshot was loaded.
+     * Skips membership entries, because the core starts with the membership at that index.
+     */
+    public void replay() {
+        final DiskState state = Objects.requireNonNull(diskState);
+        state.replay(appliedIndex(), cursor, () -> {
+            do {
+                applyEntry();
+            } while (isInEntry);
+        });
+        hasChanged = false;
+        hashes.onLoading(state.lengthBytes());
+        exceptions.onRestored(appliedIndex());
     }
 
     /** Sets the commit index, which must never decrease. */
@@ -281,12 +313,7 @@ public final class ApplyAgent implements Agent {
                 SessionImage.load(snapshot, sessions, events, clock);
                 eventSender.onRestored();
                 sessions.limitResponses(head.maxResponseBytes());
-                hashes.onLoading(snapshot.remaining());
-                stateMachine.loadSnapshot(snapshot);
-                if (snapshot.remaining() > 0) {
-                    throw new IllegalStateException(
-                            "the state machine did not read all bytes: remaining=" + snapshot.remaining());
-                }
+                loadState(snapshot);
             }
             placed = false;
             isInEntry = false;
@@ -300,6 +327,22 @@ public final class ApplyAgent implements Agent {
                     e);
         } finally {
             awaitingRestore = false;
+        }
+    }
+
+    private void loadState(final SnapshotReader snapshot) throws IOException {
+        if (diskState != null && diskState.isKept()) {
+            return;
+        }
+        hashes.onLoading(snapshot.remaining());
+        if (diskState == null) {
+            stateMachine.loadSnapshot(snapshot);
+        } else {
+            diskState.migrate(snapshot, snapshot.head().index());
+        }
+        if (snapshot.remaining() > 0) {
+            throw new IllegalStateException(
+                    "the state machine did not read all bytes: remaining=" + snapshot.remaining());
         }
     }
 
@@ -395,6 +438,9 @@ public final class ApplyAgent implements Agent {
         // After a confirmation, queries and snapshots get a turn before the next entry can put the state in doubt
         // again.
         final int applied = exceptions.takeConfirmation() ? 1 : applyCommitted();
+        if (diskState != null && !diskState.isWritten() && !isInEntry && !exceptions.isInDoubt()) {
+            writeBatch(diskState);
+        }
         return flushed + applied + (exceptions.isInDoubt() ? 0 : serveQueries() + eventSender.run(limit));
     }
 
@@ -417,6 +463,7 @@ public final class ApplyAgent implements Agent {
             placed = true;
         }
         final long untilIndex = Math.min(commitIndex.getAcquire(), hashes.nextIndex());
+        final boolean wasInEntry = isInEntry;
         limit.begin();
         while (limit.isOpen()
                 && reply.isSent()
@@ -428,6 +475,10 @@ public final class ApplyAgent implements Agent {
             }
             applyEntry();
             limit.onDone();
+            // A state on disk is written only between two entries. So batches must not always end inside one.
+            if (diskState != null && !isInEntry && (wasInEntry || diskState.isBatchFull())) {
+                break;
+            }
         }
         if (hasChanged) {
             hasChanged = false;
@@ -452,6 +503,18 @@ public final class ApplyAgent implements Agent {
         }
     }
 
+    private void writeBatch(final DiskState state) {
+        final long index = appliedIndex.getPlain();
+        calls.running().begin(ServiceCall.BATCH_END);
+        try {
+            state.writeBatch(index);
+        } catch (final Throwable e) {
+            throw failed("the state could not be written: appliedIndex=" + index, FailedEntry.advice(e), e);
+        } finally {
+            calls.running().end();
+        }
+    }
+
     private int serveQueries() {
         final long index = appliedIndex.getPlain();
         try {
@@ -466,13 +529,19 @@ public final class ApplyAgent implements Agent {
             if (cursor.index() != appliedIndex.getPlain() + 1) {
                 throw new IllegalStateException("entry out of order: appliedIndex=" + appliedIndex.getPlain());
             }
+            if (diskState != null && !isInEntry) {
+                diskState.onEntry(cursor);
+            }
             switch (cursor.type()) {
                 case EntryType.COMMAND -> hasChanged |= commandEntries.apply(cursor);
                 case EntryType.SESSION_OPEN -> sessionEntries.open(cursor);
                 case EntryType.SESSION_CLOSE -> sessionEntries.close(cursor);
-                case EntryType.MEMBERSHIP ->
-                    memberships.onMembershipEntry(
-                            cursor.index(), cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength());
+                case EntryType.MEMBERSHIP -> {
+                    if (!calls.isReplaying()) {
+                        memberships.onMembershipEntry(
+                                cursor.index(), cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength());
+                    }
+                }
                 case EntryType.NO_OP -> sessionEntries.startTerm(cursor);
                 case EntryType.VERSION -> {
                     final int previousVersion = version.inForce();

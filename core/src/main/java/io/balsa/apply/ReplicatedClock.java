@@ -140,11 +140,13 @@ final class ReplicatedClock implements Timers {
                     "the expiry time of a timer is invalid: timerId=" + timerId + ", timeMs=" + expiryMs);
         }
         timers.put(timerId, Math.max(expiryMs, timeMs + 1));
+        calls.onTimerChanged(timerId, expiryMs);
     }
 
     @Override
     public boolean cancel(final long timerId) {
         calls.checkApplying();
+        calls.onTimerChanged(timerId, NOT_SCHEDULED);
         return timers.remove(timerId);
     }
 

@@ -55,6 +55,7 @@ final class SessionEvents implements Events {
             queue = addQueue(sessionId, 1);
         }
         final long number = queue.add(buffer, offset, length, maxSessionBytes());
+        calls.onEvent(sessionId, buffer, offset, length);
         listener.accept(sessionId);
         return number;
     }

@@ -1,5 +1,6 @@
 package io.balsa.statemachine;
 
+import io.balsa.snapshot.SnapshotSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The node keeps sessions, responses, timers and events in memory. To recover them, it gives the state machine a <em>record</em> of each
  * batch. The state machine stores the record with the changes of the batch, and returns it after a restart. It never looks into a record.
  *
- * <p>Checkpoints replace {@link #beginSnapshot} and {@link #loadSnapshot}.
+ * <p>Checkpoints replace {@link #beginSnapshot}.
  *
  * <p>Threading: as for {@link StateMachine}. Only {@link Checkpoint#finish} runs at the same time as other calls.
  *
@@ -66,6 +67,18 @@ public interface DiskStateMachine extends StateMachine {
      * @return the index of the new state, as for {@link #open}
      */
     long restore(Path checkpoint) throws IOException;
+
+    /**
+     * Migrates a service that kept its state in memory: reads a snapshot of that earlier build into the empty state. The node then calls
+     * {@link #writeBatch}. A service that has always been on disk does not need this method.
+     */
+    @Override
+    default void loadSnapshot(final SnapshotSource source) {
+        throw new UnsupportedOperationException(
+                "the snapshot comes from a state machine in memory, but this one is on disk: class="
+                        + getClass().getName()
+                        + "; implement loadSnapshot to migrate the state, or start the earlier build");
+    }
 
     /** The remaining work of a checkpoint. */
     @FunctionalInterface

@@ -47,6 +47,9 @@ public final class MachineCalls {
     private final UnsafeBuffer question = new UnsafeBuffer(0, 0);
     private final ThrownExceptions exceptions = new ThrownExceptions();
     private final RunningCall running = new RunningCall();
+    /** Null for a state machine in memory. */
+    private @Nullable CallEffects effects;
+
     private boolean isApplying;
     private long failedCount;
 
@@ -62,9 +65,45 @@ public final class MachineCalls {
         return running;
     }
 
+    /** Records the effects of all later calls. While the effects are replayed, they replace the calls. */
+    public void useEffects(final CallEffects newEffects) {
+        effects = newEffects;
+    }
+
+    /** Returns whether recorded effects replace the calls to the state machine. */
+    public boolean isReplaying() {
+        return effects != null && effects.isReplaying();
+    }
+
+    /** Called when the state machine has changed a timer. A cancelled timer has the expiry {@code NOT_SCHEDULED}. */
+    public void onTimerChanged(final long timerId, final long expiryMs) {
+        if (effects != null && !effects.isReplaying()) {
+            effects.addTimer(timerId, expiryMs);
+        }
+    }
+
+    /** Called when the state machine has sent an event. */
+    public void onEvent(final long sessionId, final DirectBuffer event, final int offset, final int length) {
+        if (effects != null && !effects.isReplaying()) {
+            effects.addEvent(sessionId, event, offset, length);
+        }
+    }
+
+    /** Records the end of a call. In a replay, repeats the whole call instead, and returns its recorded status. */
+    private ResponseStatus endCall(final ResponseStatus status, final @Nullable ResponseBuffer response) {
+        if (effects == null) {
+            return status;
+        }
+        if (effects.isReplaying()) {
+            return effects.repeatCall(response);
+        }
+        effects.endCall(status, response);
+        return status;
+    }
+
     /** Throws an exception if the state machine may not change timers or send events now. */
     public void checkApplying() {
-        if (!isApplying) {
+        if (!isApplying && !isReplaying()) {
             throw new IllegalStateException(
                     "the state machine may change timers and send events only while it handles a command, an"
                             + " expired timer, or the start or end of a session; otherwise the nodes would differ");
@@ -78,6 +117,10 @@ public final class MachineCalls {
      *     nodes
      */
     public ResponseStatus apply(final CommittedCommand command, final ResponseBuffer response) {
+        return endCall(isReplaying() ? ResponseStatus.OK : callApply(command, response), response);
+    }
+
+    private ResponseStatus callApply(final CommittedCommand command, final ResponseBuffer response) {
         beginApplying(ServiceCall.APPLY);
         try {
             stateMachine.apply(command, response);
@@ -104,6 +147,13 @@ public final class MachineCalls {
 
     /** Calls {@link TimedStateMachine#onTimer}. The timer counts as expired even if that method throws. */
     public void expire(final TimedStateMachine timed, final long timerId, final long expiryMs) {
+        if (!isReplaying()) {
+            callTimer(timed, timerId, expiryMs);
+        }
+        endCall(ResponseStatus.OK, null);
+    }
+
+    private void callTimer(final TimedStateMachine timed, final long timerId, final long expiryMs) {
         beginApplying(ServiceCall.TIMER);
         try {
             timed.onTimer(timerId, expiryMs);
@@ -125,6 +175,13 @@ public final class MachineCalls {
      * @param end why the session has ended; null if the session was just opened
      */
     public void session(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
+        if (!isReplaying()) {
+            callSession(machine, sessionId, end);
+        }
+        endCall(ResponseStatus.OK, null);
+    }
+
+    private void callSession(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
         beginApplying(ServiceCall.SESSION);
         try {
             if (end == null) {

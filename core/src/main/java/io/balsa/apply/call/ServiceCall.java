@@ -5,7 +5,7 @@ public enum ServiceCall {
     APPLY("apply"),
     TIMER("onTimer"),
     SESSION("onSessionOpened or onSessionClosed"),
-    BATCH_END("onBatchEnd"),
+    BATCH_END("onBatchEnd or writeBatch"),
     QUERY("query"),
     ADMISSION("canTake or checkAdministrator"),
     SNAPSHOT("beginSnapshot or save"),

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   log/marker       which segments belong to the log, and up to which index they are durable
  *   log/*.log        segments 0000000001.log, 0000000002.log, ..., see {@link SegmentedLog}
  *   log/damaged-n/   the data that repair number n removed, see {@link LogRepair}
+ *   state/           the files of a state machine on disk; state-invalid/ exists while they are being replaced
  * </pre>
  *
  * <p>In a new directory, the identity is written first, marked as incomplete. The node then creates the hard state and an empty log, and

@@ -29,6 +29,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotChannel;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ public final class Host implements AutoCloseable {
             arrivals = environment.arrivals();
 
             recovery = closing(NodeRecovery.open(environment, config));
+            openState(service);
             final AddressFile addressFile = new AddressFile(config, environment.disk(), clock, recovery.identity());
             addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
             segmentAgent = new SegmentAgent(recovery.log(), clock);
@@ -143,6 +145,15 @@ public final class Host implements AutoCloseable {
                 replica.parts().snapshots().idleStrategy(),
                 blockedCalls.idleStrategy());
         return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replica);
+    }
+
+    private void openState(final StateMachine service) {
+        if (service instanceof DiskStateMachine machine && !config.isOn(NodeSetting.WITNESS)) {
+            // Close the files of the state while the data directory is still locked.
+            opened.remove(service);
+            opened.push(service);
+            recovery.openState(machine, environment.disk());
+        }
     }
 
     private HostServices newServices() {

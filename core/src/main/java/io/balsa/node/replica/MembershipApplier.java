@@ -23,7 +23,6 @@ final class MembershipApplier implements MembershipHandler {
     private final Raft raft;
     private final AdminRequests adminRequests;
     private final Runnable onMembership;
-    private final MembershipCodec codec = new MembershipCodec();
 
     /** @param onMembership called after the core has received the membership that results from an entry */
     MembershipApplier(
@@ -34,12 +33,17 @@ final class MembershipApplier implements MembershipHandler {
         this.onMembership = onMembership;
     }
 
+    /** Returns the membership that results from the payload of an entry. */
+    static Membership after(final Membership before, final DirectBuffer buffer, final int offset, final int length) {
+        return MembershipChanger.applyIfAllowed(
+                before,
+                length == 0 ? MembershipChange.leaveJoint() : new MembershipCodec().decode(buffer, offset, length));
+    }
+
     @Override
     public void onMembershipEntry(final long index, final DirectBuffer buffer, final int offset, final int length) {
-        final MembershipChange change =
-                length == 0 ? MembershipChange.leaveJoint() : codec.decode(buffer, offset, length);
         final Membership before = raft.membership();
-        final Membership next = MembershipChanger.applyIfAllowed(before, change);
+        final Membership next = after(before, buffer, offset, length);
         raft.applyMembership(index, next);
         onMembership.run();
         adminRequests.onMembership(index, before, next);

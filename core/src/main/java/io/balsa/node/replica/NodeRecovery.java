@@ -1,6 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.RecoveredState;
@@ -8,6 +9,7 @@ import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.LogCursor;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.directory.NewestSnapshot;
@@ -25,6 +27,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.DiskStateMachine;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
@@ -42,6 +45,11 @@ public final class NodeRecovery implements AutoCloseable {
     private final SnapshotStore snapshots;
     private final @Nullable SnapshotFile snapshot;
     private final SegmentedLog log;
+    private @Nullable DiskState diskState;
+    /** Index at which the node starts: that of the snapshot, or of the state on disk. */
+    private long appliedIndex;
+
+    private Membership membership;
 
     private NodeRecovery(
             final NodeConfig config,
@@ -53,6 +61,10 @@ public final class NodeRecovery implements AutoCloseable {
         this.snapshots = snapshots;
         this.log = log;
         snapshot = snapshots.latest();
+        appliedIndex = snapshots.newestIndex();
+        membership = snapshot == null
+                ? Membership.ofVoters(config.firstMembers())
+                : snapshot.head().membership();
     }
 
     /** Locks and reads the data directory. Creates it if it does not exist. */
@@ -132,16 +144,28 @@ public final class NodeRecovery implements AutoCloseable {
         return snapshots;
     }
 
-    /** Returns the members of the newest snapshot, or the first members if there is none. */
+    /** Opens a state on disk, and moves the start of the node to its index. The entries up to there were applied, so they are committed. */
+    public void openState(final DiskStateMachine machine, final Disk disk) {
+        diskState = new DiskState(machine, disk, directory.path(), identity(), snapshots::newestIndex);
+        final LogCursor cursor = log.newCursor();
+        final long stateIndex = diskState.recover(cursor, log.lastIndex());
+        forEachMembershipEntry(index -> {
+            cursor.seek(index);
+            if (cursor.next(stateIndex)) {
+                membership = MembershipApplier.after(
+                        membership, cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength());
+            }
+        });
+        appliedIndex = stateIndex;
+    }
+
+    /** Returns the members at the index at which the node starts. */
     public Membership membership() {
-        return snapshot == null
-                ? Membership.ofVoters(config.firstMembers())
-                : snapshot.head().membership();
+        return membership;
     }
 
     /** Returns the initial state for the consensus core. */
     public RecoveredState recoveredState() {
-        final long appliedIndex = appliedIndex();
         return new RecoveredState(
                         membership(),
                         state().term(),
@@ -153,23 +177,29 @@ public final class NodeRecovery implements AutoCloseable {
                 .withMembershipMark(state().membershipIndex(), state().membershipTerm());
     }
 
-    /** Gives the consumer the indexes of the membership entries after the newest snapshot, in order. The node must apply these entries. */
+    /** Gives the consumer the indexes of the membership entries that the node must still apply, in order. */
     void forEachMembershipEntry(final LongConsumer consumer) {
         if (holdsRecoveredEntries()) {
             log.recoveredEntries().forEachMembershipEntry(index -> {
-                if (index > appliedIndex()) {
+                if (index > appliedIndex) {
                     consumer.accept(index);
                 }
             });
         }
     }
 
-    /** Loads the newest snapshot into the state machine. Without a snapshot, the state machine stays empty. */
+    /** Loads the newest snapshot, if there is one. With a state on disk, continues to the index of that state. */
     void restore(final ApplyAgent apply, final RaftStatus raft) {
+        if (diskState != null) {
+            apply.keepOnDisk(diskState);
+        }
         if (snapshot != null) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
                 apply.restore(reader);
             }
+        }
+        if (diskState != null) {
+            apply.replay();
         }
         final int nodeId = config.nodeId();
         apply.rights()
@@ -196,10 +226,6 @@ public final class NodeRecovery implements AutoCloseable {
         return snapshot == null
                 ? NewestSnapshot.NONE
                 : new NewestSnapshot(snapshot.head().index(), snapshot.head().term());
-    }
-
-    private long appliedIndex() {
-        return snapshot == null ? 0 : snapshot.head().index();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
@@ -74,6 +75,9 @@ final class SnapshotKeeper {
 
     /** Number of applied entries between two checks of the length of the log. */
     private static final int LOOK_ENTRIES = 64;
+
+    /** A snapshot is also due when the records in a state on disk reach the limit for the log, divided by this number. */
+    private static final int RECORDS_SHARE = 4;
 
     private final int nodeId;
     private final Raft raft;
@@ -259,10 +263,13 @@ final class SnapshotKeeper {
     }
 
     private boolean isDue() {
+        final DiskState state = apply.diskState();
         final long appliedIndex = apply.appliedIndex();
         if (appliedIndex >= nextLookIndex) {
             nextLookIndex = appliedIndex + LOOK_ENTRIES;
-            if (log.files().firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1) {
+            if (log.files().firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1
+                    || (state != null
+                            && state.recordBytes() > Math.min(mostLogBytes / RECORDS_SHARE, space.logBytes()))) {
                 nextIndex = Math.min(nextIndex, appliedIndex);
             }
         }
@@ -276,6 +283,7 @@ final class SnapshotKeeper {
                 && appliedIndex >= dueIndex
                 && appliedIndex > newest
                 && !writer.isBusy()
+                && (state == null || state.isWritten())
                 // While the loader is busy, another thread is replacing the state.
                 && !loader.isBusy()
                 // A snapshot would keep a wrong state beyond a restart, and pass it to other nodes.

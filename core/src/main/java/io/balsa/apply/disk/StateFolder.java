@@ -1,0 +1,132 @@
+package io.balsa.apply.disk;
+
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.LogCursor;
+import io.balsa.statemachine.DiskStateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The folder of a {@link DiskStateMachine}: opens the state in it, decides whether the node can use that state, and replaces it.
+ *
+ * <p>Threading: one thread at a time.
+ */
+final class StateFolder {
+    private final DiskStateMachine machine;
+    private final Disk disk;
+    private final Path parent;
+    private final Path path;
+    /** An empty folder that exists while the state must not be opened. It also serves as the checkpoint of the empty state. */
+    private final Path invalidMark;
+
+    StateFolder(final DiskStateMachine machine, final Disk disk, final Path parent) {
+        this.machine = machine;
+        this.disk = disk;
+        this.parent = parent;
+        path = parent.resolve(DiskState.FOLDER);
+        invalidMark = parent.resolve(DiskState.FOLDER + "-invalid");
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** Creates the folder, or empties it if its state is invalid. Returns the total length of its files. */
+    long prepare() throws IOException {
+        disk.createDirectories(path);
+        if (disk.exists(invalidMark)) {
+            for (final Path file : disk.list(path)) {
+                disk.delete(file);
+            }
+            disk.syncDirectory(path);
+            markValid();
+        }
+        return lengthOf(path);
+    }
+
+    /** Returns the total length of the files in a folder that does not change. */
+    long lengthOf(final Path entry) throws IOException {
+        if (!disk.isDirectory(entry)) {
+            try (DiskFile file = disk.openToRead(entry)) {
+                return file.size();
+            }
+        }
+        long lengthBytes = 0;
+        for (final Path child : disk.list(entry)) {
+            lengthBytes += lengthOf(child);
+        }
+        return lengthBytes;
+    }
+
+    /**
+     * Returns why the node cannot continue with the open state, or null if it can. The records in the middle are checked during the replay.
+     *
+     * @throws StorageException if the state belongs to another cluster
+     */
+    @Nullable
+    String whyUnusable(
+            final StorageIdentity owner,
+            final long stateIndex,
+            final long snapshotIndex,
+            final LogCursor log,
+            final long lastIndex)
+            throws IOException {
+        if (stateIndex < snapshotIndex) {
+            return "it is older than the snapshot";
+        }
+        if (stateIndex == 0) {
+            return null;
+        }
+        final BatchRecord last = BatchRecord.of(machine.readRecord(stateIndex));
+        if (last == null || last.lastIndex() != stateIndex) {
+            return "the record of its last batch is missing or damaged";
+        }
+        // A state that was restored from a backup names the old cluster until its first batch.
+        if (last.clusterId() != owner.clusterId() && stateIndex > snapshotIndex) {
+            throw new StorageException("the state belongs to another cluster: folder=" + path + ", expected cluster "
+                    + owner.clusterId() + ", found cluster " + last.clusterId() + "; " + DiskState.REBUILD);
+        }
+        if (last.incarnation() != owner.incarnation()) {
+            return "it was written in another data directory";
+        }
+        if (stateIndex == snapshotIndex) {
+            return null;
+        }
+        if (stateIndex > lastIndex) {
+            return "it is ahead of the log";
+        }
+        final BatchRecord first = BatchRecord.of(machine.readRecord(snapshotIndex + 1));
+        if (first == null || first.firstIndex() != snapshotIndex + 1) {
+            return "its records do not start at the snapshot";
+        }
+        long hash = 0;
+        log.seek(last.firstIndex());
+        while (log.next(stateIndex)) {
+            hash = BatchRecord.hash(hash, log);
+        }
+        return hash == last.entriesHash() ? null : "it contains other entries than the log";
+    }
+
+    /** Replaces the state with a checkpoint, or with the empty state for null. Returns the index of the new state. */
+    long replace(final @Nullable Path checkpoint) throws IOException {
+        markInvalid();
+        final long index = machine.restore(checkpoint == null ? invalidMark : checkpoint);
+        markValid();
+        return index;
+    }
+
+    /** Makes the next start discard the state. */
+    void markInvalid() throws IOException {
+        disk.createDirectory(invalidMark);
+        disk.syncDirectory(parent);
+    }
+
+    private void markValid() throws IOException {
+        disk.delete(invalidMark);
+        disk.syncDirectory(parent);
+    }
+}
