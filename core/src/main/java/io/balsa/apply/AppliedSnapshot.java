@@ -47,6 +47,13 @@ public final class AppliedSnapshot implements AutoCloseable {
                 .with(head.maxResponseBytes(), head.commandVersion());
     }
 
+    /** Completes the files of a state machine on disk. For a snapshot with files, this must precede {@link #write}. */
+    public void finishCheckpoint() throws IOException {
+        state.write((buffer, offset, length) -> {
+            throw new IllegalStateException("a checkpoint has files instead of bytes");
+        });
+    }
+
     /** Writes the next part of the snapshot. Returns whether more bytes follow. */
     public boolean write(final SnapshotSink sink) throws IOException {
         if (clock != null) {
@@ -59,7 +66,7 @@ public final class AppliedSnapshot implements AutoCloseable {
             sessionsWritten = !sessions.write(sink);
             return true;
         }
-        return state.write(sink);
+        return !head.hasFiles() && state.write(sink);
     }
 
     @Override

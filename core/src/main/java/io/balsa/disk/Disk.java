@@ -67,7 +67,22 @@ public interface Disk {
         return false;
     }
 
-    /** Deletes a file. Fails if the file does not exist. */
+    /** Gives a file another name, a hard link. Fails if that name is in use. */
+    default void link(final Path existing, final Path name) throws IOException {
+        throw new IOException("the disk does not support hard links: file=" + name);
+    }
+
+    /** Returns the number of names of a file, or 0 if it is not known. */
+    default int linkCount(final Path file) throws IOException {
+        return 0;
+    }
+
+    /** Returns whether two existing names are known to be links to the same file. */
+    default boolean isSameFile(final Path one, final Path other) throws IOException {
+        return one.equals(other);
+    }
+
+    /** Deletes a file or an empty directory. Fails if it does not exist. */
     void delete(Path file) throws IOException;
 
     /**

@@ -137,6 +137,25 @@ public final class FileDisk implements Disk {
         return otherNames(file) > 0;
     }
 
+    @Override
+    public void link(final Path existing, final Path name) throws IOException {
+        try {
+            Files.createLink(name, existing);
+        } catch (final FileSystemException e) {
+            throw ChannelFile.fullOr(e, name);
+        }
+    }
+
+    @Override
+    public int linkCount(final Path file) throws IOException {
+        return otherNames(file) + 1;
+    }
+
+    @Override
+    public boolean isSameFile(final Path one, final Path other) throws IOException {
+        return Files.isSameFile(one, other);
+    }
+
     /** Returns the number of other hard links to the file, or -1 if the system does not report that number. */
     private static int otherNames(final Path file) throws IOException {
         try {

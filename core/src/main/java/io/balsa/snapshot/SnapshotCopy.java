@@ -5,6 +5,7 @@ import io.balsa.codec.StoredRecord;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
@@ -76,7 +77,8 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Copies a snapshot byte for byte. Verifies the copy before it is renamed to its final name.
+     * Copies a snapshot byte for byte, and packs its files into the copy.
+     * Verifies the copy before it is renamed to its final name.
      *
      * @param to path of the copy, which must not exist yet
      */
@@ -86,13 +88,13 @@ public final class SnapshotCopy {
 
     /** Same as {@link #copy(Disk, Path, Path, LongConsumer)} for an open file, for example a file on another machine. Closes the file. */
     public static SnapshotFile copy(final Disk disk, final DiskFile from, final Path to, final LongConsumer progress) {
-        return copy(disk, SnapshotReader.of(from), to, progress);
+        return copy(disk, SnapshotReader.of(disk, from), to, progress);
     }
 
     private static SnapshotFile copy(
             final Disk disk, final SnapshotReader from, final Path to, final LongConsumer progress) {
         try (from) {
-            return write(disk, from, from.head(), to, progress);
+            return write(disk, from, from.head(), to, from.head().hasFiles(), progress);
         }
     }
 
@@ -123,9 +125,69 @@ public final class SnapshotCopy {
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
             final Path to = directory.resolve(SnapshotNames.name(head.index(), head.term()) + SnapshotNames.SNAPSHOT);
-            return write(disk, reader, head, to, progress);
+            if (!old.hasFiles()) {
+                return write(disk, reader, head, to, false, progress);
+            }
+            requireFree(disk, to);
+            try {
+                unpack(disk, reader, SnapshotNames.folderOf(to), progress);
+                return write(disk, reader, head.withFiles(), to, false, progress);
+            } catch (final RuntimeException e) {
+                delete(disk, SnapshotNames.folderOf(to));
+                throw e;
+            }
         } catch (final IOException e) {
             throw StorageException.of("snapshot directory cannot be created", directory, e);
+        }
+    }
+
+    /** Copies the files that a snapshot lists into a new folder, and makes them durable. */
+    public static void unpack(
+            final Disk disk, final SnapshotReader reader, final Path folder, final LongConsumer progress) {
+        try {
+            disk.createDirectories(folder);
+            int firstPiece = 0;
+            for (final ListedFile listed : reader.files()) {
+                try (DiskFile file = disk.create(folder.resolve(listed.name()))) {
+                    appendPieces(reader, firstPiece, listed.pieceCount(), file, progress);
+                    file.force();
+                }
+                firstPiece += listed.pieceCount();
+            }
+            disk.syncDirectory(folder);
+        } catch (final IOException e) {
+            throw StorageException.of("the files of a snapshot cannot be copied", folder, e);
+        }
+    }
+
+    private static void appendPieces(
+            final SnapshotReader reader,
+            final int first,
+            final int count,
+            final DiskFile file,
+            final LongConsumer progress)
+            throws IOException {
+        long position = file.size();
+        long forced = position;
+        for (int number = first; number < first + count; number++) {
+            final ByteBuffer piece = reader.piece(number);
+            file.write(position, piece);
+            position += piece.limit();
+            progress.accept(piece.limit());
+            if (position - forced >= SnapshotWriter.FORCE_LENGTH) {
+                file.force();
+                forced = position;
+            }
+        }
+    }
+
+    /** Returns the length that a copy of a snapshot will have. */
+    public static long lengthOfCopy(final Disk disk, final SnapshotFile snapshot) {
+        if (!snapshot.head().hasFiles()) {
+            return snapshot.length();
+        }
+        try (SnapshotReader reader = SnapshotReader.open(disk, snapshot.path())) {
+            return reader.packedLength();
         }
     }
 
@@ -134,6 +196,7 @@ public final class SnapshotCopy {
             final SnapshotReader reader,
             final SnapshotHead head,
             final Path to,
+            final boolean packsFiles,
             final LongConsumer progress) {
         requireState(reader);
         requireFree(disk, to);
@@ -149,16 +212,17 @@ public final class SnapshotCopy {
         try {
             try (DiskFile file = disk.create(unfinished)) {
                 made = true;
-                writeParts(reader, head, file, progress);
+                writeParts(reader, head, file, packsFiles, progress);
             }
             // Report 0 bytes of progress, because these bytes were already reported during the copy. Still call
             // progress, so that the caller can do other work between chunks.
-            verify(disk, unfinished, bytes -> progress.accept(0));
+            final long length =
+                    verify(disk, unfinished, bytes -> progress.accept(0)).length();
             requireFree(disk, to);
             disk.rename(unfinished, to);
             done = true;
             disk.syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
-            return new SnapshotFile(to, head, reader.file().length());
+            return new SnapshotFile(to, head, length);
         } catch (final IOException e) {
             throw StorageException.of("snapshot cannot be copied", to, e);
         } finally {
@@ -169,7 +233,11 @@ public final class SnapshotCopy {
     }
 
     private static void writeParts(
-            final SnapshotReader reader, final SnapshotHead head, final DiskFile file, final LongConsumer progress)
+            final SnapshotReader reader,
+            final SnapshotHead head,
+            final DiskFile file,
+            final boolean packsFiles,
+            final LongConsumer progress)
             throws IOException {
         final StoredRecord record = new StoredRecord();
         final ChecksumChain found = new ChecksumChain();
@@ -182,7 +250,7 @@ public final class SnapshotCopy {
         file.write(0, record.bytes());
         long position = StoredRecord.LENGTH;
         long forced = 0;
-        final int endPart = reader.partCount() - 1;
+        final int endPart = reader.end().chunkCount() + 1;
         for (int number = 1; number < endPart; number++) {
             final int length = reader.partLength(number);
             final DirectBuffer part = reader.part(number);
@@ -201,6 +269,10 @@ public final class SnapshotCopy {
         final SnapshotEnd end = reader.end();
         new SnapshotEnd(end.index(), end.term(), end.chunkCount(), written.value(), end.contentLength()).encode(record);
         file.write(position, record.bytes());
+        if (packsFiles) {
+            appendPieces(reader, 0, reader.openFiles().pieceCount(), file, progress);
+            file.write(file.size(), record.bytes());
+        }
         file.force();
     }
 
@@ -222,7 +294,7 @@ public final class SnapshotCopy {
     @SuppressWarnings("EmptyCatch")
     private static void delete(final Disk disk, final Path unfinished) {
         try {
-            disk.delete(unfinished);
+            Folders.delete(disk, unfinished);
         } catch (final IOException e) {
             // Ignore this error: the caller gets the exception of the failed copy. The name of the remaining file shows
             // that it is incomplete.

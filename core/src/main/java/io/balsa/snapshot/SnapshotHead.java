@@ -32,6 +32,7 @@ import org.agrona.DirectBuffer;
  * @param maxResponseBytes limit for the size of a response at that entry, in bytes; 0 if the log sets no limit
  * @param commandVersion command version at that entry
  * @param hasState false for the snapshot of a witness, which contains no state
+ * @param hasFiles whether the state is a set of files, from the checkpoint of a state machine on disk
  */
 public record SnapshotHead(
         StorageIdentity writer,
@@ -42,7 +43,8 @@ public record SnapshotHead(
         int chunkLength,
         int maxResponseBytes,
         int commandVersion,
-        boolean hasState) {
+        boolean hasState,
+        boolean hasFiles) {
     /** Length of the head in the file: one sector, all of it covered by a checksum. */
     static final int LENGTH = StoredRecord.LENGTH;
     /** Number of bytes after the message header. The checksum covers all of them. */
@@ -57,6 +59,9 @@ public record SnapshotHead(
     /** Bit in the format version for a snapshot without state. Older releases reject a file with this bit. */
     private static final int NO_STATE = 1 << 14;
 
+    /** Bit in the format version for a snapshot with files. Older releases reject a file with this bit. */
+    private static final int FILES = 1 << 13;
+
     /** Checks the ranges. */
     public SnapshotHead {
         if (index < 1 || term < 1 || sequence < 1) {
@@ -66,6 +71,20 @@ public record SnapshotHead(
         if (!SnapshotConfig.isChunkLength(chunkLength)) {
             throw new IllegalArgumentException("chunk length out of range: chunkLength=" + chunkLength);
         }
+    }
+
+    /** Creates the head of a snapshot without files. */
+    public SnapshotHead(
+            final StorageIdentity writer,
+            final long sequence,
+            final long index,
+            final long term,
+            final Membership membership,
+            final int chunkLength,
+            final int maxResponseBytes,
+            final int commandVersion,
+            final boolean hasState) {
+        this(writer, sequence, index, term, membership, chunkLength, maxResponseBytes, commandVersion, hasState, false);
     }
 
     /** Creates a head that stores no size limit for responses and no command version. */
@@ -90,7 +109,14 @@ public record SnapshotHead(
                 chunkLength,
                 newMaxResponseBytes,
                 newCommandVersion,
-                hasState);
+                hasState,
+                hasFiles);
+    }
+
+    /** Returns a copy of this head for a snapshot whose state is a set of files. */
+    public SnapshotHead withFiles() {
+        return new SnapshotHead(
+                writer, sequence, index, term, membership, chunkLength, maxResponseBytes, commandVersion, true, true);
     }
 
     /** Returns a copy of this head for a witness, whose snapshots contain no state. */
@@ -105,7 +131,8 @@ public record SnapshotHead(
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
                 .formatVersion(StorageFormat.VERSION
                         | (membership.needsTwoZones() ? TWO_ZONES : 0)
-                        | (hasState ? 0 : NO_STATE))
+                        | (hasState ? 0 : NO_STATE)
+                        | (hasFiles ? FILES : 0))
                 .commandVersion(commandVersion)
                 .nodeId(writer.nodeId())
                 .clusterId(writer.clusterId())
@@ -163,7 +190,7 @@ public record SnapshotHead(
         }
         final SnapshotHeadDecoder decoder =
                 new SnapshotHeadDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
-        StorageFormat.check(file, decoder.formatVersion() & ~(TWO_ZONES | NO_STATE));
+        StorageFormat.check(file, decoder.formatVersion() & ~(TWO_ZONES | NO_STATE | FILES));
         try {
             return new SnapshotHead(
                     new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation()),
@@ -174,7 +201,8 @@ public record SnapshotHead(
                     decoder.chunkLength(),
                     header.blockLength() < SnapshotHeadDecoder.BLOCK_LENGTH ? 0 : decoder.maxResponseBytes(),
                     decoder.commandVersion(),
-                    (decoder.formatVersion() & NO_STATE) == 0);
+                    (decoder.formatVersion() & NO_STATE) == 0,
+                    (decoder.formatVersion() & FILES) != 0);
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             throw Damage.at(file, 0, "the head of a snapshot", String.valueOf(e.getMessage()));
         }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
  */
 final class SnapshotNames {
     static final String SNAPSHOT = ".snapshot";
+    static final String FILES = ".files";
 
     /** Number of digits of the index in a file name, enough for the largest index. */
     private static final int DIGITS = 20;
@@ -38,6 +39,11 @@ final class SnapshotNames {
     static String stem(final Path file) {
         final String name = nameOf(file);
         return name.substring(0, name.length() - SNAPSHOT.length());
+    }
+
+    /** Returns the folder with the files that a snapshot lists. */
+    static Path folderOf(final Path snapshot) {
+        return snapshot.resolveSibling(nameOf(snapshot).split("\\.", 2)[0] + FILES);
     }
 
     /** Checks that a file belongs to this cluster and has the right name. */

@@ -9,8 +9,11 @@ import io.balsa.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * {@link StorageException} that names file, offset, expected and found values.
  */
 public final class SnapshotReader implements SnapshotSource, AutoCloseable {
+    private final Disk disk;
     private final DiskFile file;
     private final SnapshotFile description;
     private final SnapshotShape shape;
@@ -43,17 +47,22 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     private int position;
     private int limit;
     private long remaining;
-    private boolean closed;
+    private volatile boolean closed;
+    private @Nullable List<ListedFile> listed;
+    private @Nullable OpenFiles openFiles;
 
     private SnapshotReader(
+            final Disk disk,
             final DiskFile file,
             final SnapshotHead head,
             final int headChecksum,
             final SnapshotShape shape,
             final SnapshotEnd end,
-            final int endChecksum) {
+            final int endChecksum)
+            throws IOException {
+        this.disk = disk;
         this.file = file;
-        this.description = new SnapshotFile(file.path(), head, shape.fileLength());
+        this.description = new SnapshotFile(file.path(), head, head.hasFiles() ? file.size() : shape.fileLength());
         this.headChecksum = headChecksum;
         this.shape = shape;
         this.end = end;
@@ -71,14 +80,14 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         } catch (final IOException e) {
             throw StorageException.of("snapshot cannot be opened", path, e);
         }
-        return of(opened);
+        return of(disk, opened);
     }
 
     /** Creates a reader for an open file and checks its head and end. The reader closes the file. */
-    static SnapshotReader of(final DiskFile file) {
+    static SnapshotReader of(final Disk disk, final DiskFile file) {
         boolean done = false;
         try {
-            final SnapshotReader reader = open(file);
+            final SnapshotReader reader = open(disk, file);
             done = true;
             return reader;
         } catch (final IOException e) {
@@ -90,26 +99,32 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         }
     }
 
-    private static SnapshotReader open(final DiskFile file) throws IOException {
+    private static SnapshotReader open(final Disk disk, final DiskFile file) throws IOException {
         final long length = file.size();
-        if (!SnapshotShape.isFileLength(length)) {
+        final StoredRecord record = new StoredRecord();
+        if (length >= 2L * StoredRecord.LENGTH) {
+            file.read(0, record.bytes());
+        }
+        if (!SnapshotShape.isFileLength(length)
+                && !(SnapshotHead.isIn(record)
+                        && SnapshotHead.decode(record, file.path()).hasFiles())) {
             throw Damage.at(file.path(), length, "a snapshot of two or more complete sectors", length + " bytes");
         }
-        final StoredRecord record = new StoredRecord();
-        file.read(0, record.bytes());
         final SnapshotHead head = SnapshotHead.decode(record, file.path());
         final int headChecksum = SnapshotHead.checksum(record);
-        final SnapshotShape shape = new SnapshotShape(length, head.chunkLength());
-        final long endOffset = shape.offset(shape.endPart());
+        final long endOffset = length - StoredRecord.LENGTH;
         file.read(endOffset, record.bytes());
         final SnapshotEnd end = SnapshotEnd.decode(record);
         if (end == null) {
             throw Damage.at(file.path(), endOffset, "the end of a snapshot", "bytes with a wrong checksum");
         }
-        if (!end.belongsTo(head, shape)) {
+        final SnapshotShape shape = head.hasFiles()
+                ? SnapshotShape.ofContent(end.contentLength(), head.chunkLength())
+                : new SnapshotShape(length, head.chunkLength());
+        if (!end.belongsTo(head, shape) || Math.max(end.contentLength(), shape.fileLength()) > length) {
             throw Damage.at(file.path(), endOffset, "the end of " + head + " in " + shape, end.toString());
         }
-        return new SnapshotReader(file, head, headChecksum, shape, end, SnapshotHead.checksum(record));
+        return new SnapshotReader(disk, file, head, headChecksum, shape, end, SnapshotHead.checksum(record));
     }
 
     private static ByteBuffer allocate(final int length) {
@@ -132,6 +147,56 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     /** Returns the description of the file. */
     public SnapshotFile file() {
         return description;
+    }
+
+    /** Returns the folder with the files of the snapshot. Only a snapshot in a data directory has one. */
+    public Path folder() {
+        return SnapshotNames.folderOf(file.path());
+    }
+
+    /** Moves to the first byte after the list of files, if the snapshot has one. */
+    public void skipFileList() {
+        rewind();
+        listed = head().hasFiles() ? FileList.read(this, description) : List.of();
+    }
+
+    /** Returns the list of files. The first call moves the read position. */
+    List<ListedFile> files() {
+        if (listed == null) {
+            skipFileList();
+        }
+        return Objects.requireNonNull(listed);
+    }
+
+    /** Opens the listed files if necessary, and checks their lengths. */
+    OpenFiles openFiles() {
+        if (openFiles == null) {
+            final long length = description.length();
+            if (length == shape.fileLength()) {
+                openFiles = OpenFiles.inFolder(disk, folder(), files());
+            } else if (length == packedLength()) {
+                readPart(shape.endPart());
+                openFiles = OpenFiles.packedIn(file, shape.fileLength(), files());
+            } else {
+                throw Damage.at(file.path(), length, packedLength() + " bytes", length + " bytes");
+            }
+        }
+        return openFiles;
+    }
+
+    /** Returns the length of the snapshot as one file, as in a backup. */
+    public long packedLength() {
+        return shape.fileLength() + (head().hasFiles() ? FileList.bytesOf(files()) + StoredRecord.LENGTH : 0);
+    }
+
+    /** Reads and checks a piece of the listed files. The buffer is borrowed until the next call. */
+    ByteBuffer piece(final int number) {
+        openFiles().read(number, bytes);
+        return bytes;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     @Override
@@ -160,7 +225,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         }
     }
 
-    /** Reads and checks the whole file. The next read then starts from the beginning. */
+    /** Reads and checks the whole snapshot, with its files. The next read then starts from the beginning. */
     public void verify() {
         verify(bytes -> {});
     }
@@ -171,6 +236,15 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
      * @param progress receives the number of bytes of each checked chunk
      */
     public void verify(final LongConsumer progress) {
+        verifyChunks(progress);
+        for (int number = 0; number < openFiles().pieceCount(); number++) {
+            progress.accept(piece(number).remaining());
+        }
+    }
+
+    /** Same as {@link #verify(LongConsumer)}, but checks only the lengths of the listed files. */
+    void verifyChunks(final LongConsumer progress) {
+        openFiles();
         rewind();
         while (chunkNumber < shape.chunkCount()) {
             nextChunk();
@@ -192,9 +266,9 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         }
     }
 
-    /** Returns the number of parts in the file: head, chunks and end. */
+    /** Returns the number of parts: head, chunks, end, and the pieces of the listed files. */
     public int partCount() {
-        return shape.partCount();
+        return shape.partCount() + openFiles().pieceCount();
     }
 
     /**
@@ -203,7 +277,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
      * @param number number of the part, from 0 to {@link #partCount} exclusive
      */
     public int partLength(final int number) {
-        return shape.length(number);
+        return number < shape.partCount() ? shape.length(number) : openFiles().lengthOf(number - shape.partCount());
     }
 
     /**
@@ -213,12 +287,16 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
      * @param number number of the part, from 0 to {@link #partCount} exclusive
      */
     public DirectBuffer part(final int number) {
-        if (number < 0 || number >= shape.partCount()) {
+        if (number < 0 || number >= partCount()) {
             throw new IllegalArgumentException(
-                    "no such part: number=" + number + ", partCount=" + shape.partCount() + ", file=" + file.path());
+                    "no such part: number=" + number + ", partCount=" + partCount() + ", file=" + file.path());
         }
         rewind();
-        readPart(number);
+        if (number < shape.partCount()) {
+            readPart(number);
+        } else {
+            piece(number - shape.partCount());
+        }
         return chunk;
     }
 
@@ -298,6 +376,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         remaining = 0;
         chunk.wrap(0, 0);
         BufferUtil.free(bytes);
+        CloseHelper.close(openFiles);
         try {
             file.close();
         } catch (final IOException e) {

@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #longestBegun} deletes the files of snapshots below a given index. When the transfer of a third snapshot begins, the shorter of
  * the two existing files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received
  * and checked bytes, not for the length that the sender announces.
+ *
+ * <p>If the snapshot lists files, their pieces follow the end record as further parts; see {@link IncomingFiles}. While the receiver
+ * {@link #isChecking}, the caller calls {@link #check} instead of requesting parts.
  *
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
@@ -87,6 +92,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     private @Nullable SnapshotId id;
     private @Nullable DiskFile file;
     private @Nullable SnapshotHead head;
+    private @Nullable IncomingFiles incoming;
     private SnapshotShape shape = new SnapshotShape(0, SnapshotConfig.MIN_CHUNK_LENGTH);
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
     private UnsafeBuffer chunk = new UnsafeBuffer(0, 0);
@@ -109,7 +115,47 @@ public final class SnapshotReceiver implements AutoCloseable {
 
     /** Returns the number of the next expected part. */
     public int wantedPart() {
-        return wantedPart;
+        return wantedPart + (incoming == null ? 0 : incoming.wantedPiece());
+    }
+
+    /** Returns whether the head has arrived, and announces files. */
+    public boolean hasFiles() {
+        return head != null && head.hasFiles();
+    }
+
+    /** Returns whether the receiver examines files that this node already has. It accepts no part meanwhile. */
+    public boolean isChecking() {
+        return incoming != null && !incoming.isWaiting();
+    }
+
+    /** Does one step while the receiver {@link #isChecking}. Returns whether the snapshot is now {@link Received#COMPLETE}. */
+    public boolean check() throws IOException {
+        final IncomingFiles files = Objects.requireNonNull(incoming);
+        try {
+            files.step();
+            if (files.isComplete()) {
+                publish(Objects.requireNonNull(head), files.paths());
+            }
+            return files.isComplete();
+        } catch (final IOException e) {
+            giveUp(e);
+            throw e;
+        }
+    }
+
+    /** Returns the id of the node whose files this node has partly received, or 0 if there is none. */
+    public int writerOfBegunFiles() throws IOException {
+        if (disk.isDirectory(store.folders().incoming())) {
+            for (final Path path : store.filesOf(SnapshotStore.PARTIAL)) {
+                try (SnapshotReader reader = SnapshotReader.open(disk, path)) {
+                    return reader.head().writer().nodeId();
+                } catch (final StorageException e) {
+                    // This snapshot is incomplete, so the files belong to another one.
+                    continue;
+                }
+            }
+        }
+        return 0;
     }
 
     /**
@@ -178,12 +224,15 @@ public final class SnapshotReceiver implements AutoCloseable {
         if (!snapshot.equals(id)) {
             return Received.OTHER_SNAPSHOT;
         }
-        if (number != wantedPart) {
+        if (number != wantedPart() || isChecking()) {
             return Received.NOT_WANTED;
         }
         try {
             if (isFileDeleted() && store.isNewer(snapshot.index())) {
                 throw new IOException("received parts were deleted: the node's own snapshot needed the space");
+            }
+            if (incoming != null) {
+                return incoming.onPiece(buffer, offset, length) ? Received.ACCEPTED : Received.DAMAGED;
             }
             final SnapshotHead known = head;
             if (known == null) {
@@ -256,15 +305,40 @@ public final class SnapshotReceiver implements AutoCloseable {
         final DiskFile whole = opened();
         write(record.bytes());
         whole.force();
+        if (known.hasFiles()) {
+            beginFiles(whole.path());
+            return Received.ACCEPTED;
+        }
+        publish(known, Map.of());
+        return Received.COMPLETE;
+    }
+
+    private void beginFiles(final Path list) throws IOException {
+        deletePartialsBeside(list);
+        try (SnapshotReader reader = SnapshotReader.open(disk, list)) {
+            incoming = new IncomingFiles(store, reader.files(), bytes);
+        } catch (final StorageException e) {
+            throw new IOException(e.finding(), e);
+        }
+        incoming.step();
+    }
+
+    private void publish(final SnapshotHead known, final Map<String, Path> listed) throws IOException {
+        final Path whole = opened().path();
         synchronized (store) {
             requireSameLog();
-            store.publish(whole.path(), known, shape.fileLength());
+            store.publish(whole, known, shape.fileLength(), listed);
         }
         close();
+        deletePartialsBeside(whole);
+    }
+
+    private void deletePartialsBeside(final Path kept) throws IOException {
         for (final Path other : store.filesOf(SnapshotStore.PARTIAL)) {
-            disk.delete(other);
+            if (!other.equals(kept)) {
+                disk.delete(other);
+            }
         }
-        return Received.COMPLETE;
     }
 
     private void requireSameLog() throws IOException {
@@ -303,6 +377,8 @@ public final class SnapshotReceiver implements AutoCloseable {
         if (abandoned != null && disk.exists(abandoned.path())) {
             disk.delete(abandoned.path());
         }
+        store.folders().delete(store.folders().incoming());
+        store.deleteUnlistedFolders();
     }
 
     /** Stops receiving and closes the file. The received parts are kept, so the snapshot can be continued. */
@@ -442,6 +518,8 @@ public final class SnapshotReceiver implements AutoCloseable {
 
     private void forgetParts() {
         head = null;
+        CloseHelper.close(incoming);
+        incoming = null;
         wantedPart = 0;
         unforcedLength = 0;
     }

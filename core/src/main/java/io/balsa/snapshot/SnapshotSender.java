@@ -4,6 +4,7 @@ import io.balsa.disk.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,16 @@ public final class SnapshotSender implements AutoCloseable {
     /** Replaces {@code MOST_IDLE_NS} if the open file is already deleted, and the next snapshot may need its disk space. */
     private static final long MOST_IDLE_ON_SMALL_DISK_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Replaces {@code MOST_IDLE_NS} for a snapshot with files. A receiver that comes later keeps the files that a newer snapshot shares. */
+    private static final long MOST_IDLE_WITH_FILES_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A receiver requests this part to say that it needs no further part of a snapshot with files. */
+    public static final int NO_MORE_PARTS = Integer.MAX_VALUE;
+
     private final SnapshotStore store;
     private final BandwidthBudget budget;
     private final long mostIdleTicks;
+    private final long mostIdleTicksWithFiles;
     private final long mostIdleTicksOnSmallDisk;
     private final List<Request> requests = new ArrayList<>();
     private int turn;
@@ -72,6 +80,7 @@ public final class SnapshotSender implements AutoCloseable {
     public SnapshotSender(final SnapshotStore store, final long tickNs) {
         this.store = store;
         budget = new BandwidthBudget(store.config().sendBytesPerSecond(), tickNs);
+        mostIdleTicksWithFiles = MOST_IDLE_WITH_FILES_NS / tickNs;
         mostIdleTicks = MOST_IDLE_NS / tickNs;
         mostIdleTicksOnSmallDisk = MOST_IDLE_ON_SMALL_DISK_NS / tickNs;
     }
@@ -85,7 +94,7 @@ public final class SnapshotSender implements AutoCloseable {
         for (int i = requests.size() - 1; i >= 0; i--) {
             final Request request = requests.get(i);
             request.idleTicks = request.isServed() ? request.idleTicks + ticks : 0;
-            if (request.idleTicks > mostIdleTicks
+            if (request.idleTicks > (request.reader.head().hasFiles() ? mostIdleTicksWithFiles : mostIdleTicks)
                     || (request.idleTicks > mostIdleTicksOnSmallDisk && usesNeededSpace(request))) {
                 forget(request.nodeId);
             }
@@ -96,8 +105,7 @@ public final class SnapshotSender implements AutoCloseable {
      * Returns whether the open file is already deleted, and the next snapshot may need its space. Only closing the file frees the space.
      */
     private boolean usesNeededSpace(final Request request) {
-        return store.find(request.id) == null
-                && store.spareBytes() < request.reader.file().length();
+        return store.find(request.id) == null && store.spareBytes() < request.reader.packedLength();
     }
 
     /**
@@ -109,6 +117,10 @@ public final class SnapshotSender implements AutoCloseable {
      * @return false if this node does not have the file; the receiver must then ask another node or request another file
      */
     public boolean onRequest(final int nodeId, final SnapshotId id, final int fromPart, final int count) {
+        if (fromPart == NO_MORE_PARTS && count == 1) {
+            forget(nodeId);
+            return true;
+        }
         Request request = requestOf(nodeId);
         if (request == null || !request.id.equals(id)) {
             final SnapshotFile file = store.find(id);
@@ -136,9 +148,13 @@ public final class SnapshotSender implements AutoCloseable {
 
     /** Opens a file. Returns null if it was deleted in the meantime or cannot be read now. The receiver can then ask another member. */
     private @Nullable SnapshotReader open(final SnapshotFile file) {
+        SnapshotReader reader = null;
         try {
-            return store.newReader(file);
+            reader = store.newReader(file);
+            reader.openFiles();
+            return reader;
         } catch (final StorageException e) {
+            CloseHelper.quietClose(reader);
             if (!e.isDamage() || store.find(file.id()) == null) {
                 return null;
             }
@@ -189,6 +205,16 @@ public final class SnapshotSender implements AutoCloseable {
         request.nextPart++;
         budget.spend(length);
         return true;
+    }
+
+    /** Stops sending to a node. A snapshot with files stays open, so that the node can resume it even after newer snapshots. */
+    public void onDisconnected(final int nodeId) {
+        final Request request = requestOf(nodeId);
+        if (request != null && request.reader.head().hasFiles()) {
+            request.untilPartExclusive = request.nextPart;
+        } else {
+            forget(nodeId);
+        }
     }
 
     /** Removes the request of a node and closes its file. */

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   snapshots/
  *     00000000000000004711-00000000000000000003.snapshot     complete; the name contains index and term
+ *     00000000000000004711-00000000000000000003.files/       the files that this snapshot lists, if the state machine is on disk
+ *     00000000000000009000-00000000000000000003.checkpoint/  being filled by the state machine; deleted at the next start
+ *     incoming/                                              files being received, see {@link IncomingFiles}
  *     00000000000000009000-00000000000000000003.unfinished   being written; deleted at the next start
  *     00000000000000009000-....partial                       being received; continued later, see {@link SnapshotReceiver}
  *     00000000000000004000-00000000000000000002.damaged      renamed at a start, for an operator to examine; deleted if its space is needed
@@ -67,6 +71,7 @@ public final class SnapshotStore {
     private final SnapshotConfig config;
     private final RoomToOverwrite roomToOverwrite;
     private final LongSupplier freeBytes;
+    private final SnapshotFolders folders;
     private final List<StorageException> damages = new ArrayList<>();
     /** All kept snapshots, oldest first. The list is replaced, never changed. */
     private volatile List<SnapshotFile> retained = List.of();
@@ -83,6 +88,9 @@ public final class SnapshotStore {
     /** Number of calls of {@link #hideAfter}. */
     private final AtomicInteger discardCount = new AtomicInteger();
 
+    /** The snapshot that was last opened to be loaded. Its folder is kept until the reader is closed. */
+    private volatile @Nullable SnapshotReader loading;
+
     private SnapshotStore(
             final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotConfig config)
             throws IOException {
@@ -91,6 +99,7 @@ public final class SnapshotStore {
         this.owner = owner;
         this.config = config;
         roomToOverwrite = new RoomToOverwrite(disk.roomToOverwrite(directory), LEAST_BYTES_TO_OVERWRITE);
+        folders = new SnapshotFolders(disk, directory);
         freeBytes = disk.freeBytes(directory);
     }
 
@@ -132,6 +141,7 @@ public final class SnapshotStore {
                 disk.delete(file);
             }
         }
+        deleteCheckpoints();
         final List<SnapshotFile> whole = new ArrayList<>();
         final List<Path> damaged = new ArrayList<>();
         final List<Path> files = filesOf(SNAPSHOT);
@@ -140,7 +150,7 @@ public final class SnapshotStore {
             try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
                 if (whole.isEmpty()) {
                     // Verify the whole file now, while the node can still fall back to an older snapshot.
-                    reader.verify();
+                    reader.verifyChunks(bytes -> {});
                 }
                 whole.add(0, reader.file());
             } catch (final StorageException e) {
@@ -236,9 +246,9 @@ public final class SnapshotStore {
         return null;
     }
 
-    /** Opens the file of a snapshot without checking it. The content stays readable until the file is closed, even if it is deleted. */
+    /** Opens a snapshot as one file, as in a backup. The content stays readable until the file is closed, even if it is deleted. */
     public DiskFile open(final SnapshotFile file) throws IOException {
-        return disk.openToKeep(file.path());
+        return file.head().hasFiles() ? new PackedView(newReader(file)) : disk.openToKeep(file.path());
     }
 
     /**
@@ -319,6 +329,56 @@ public final class SnapshotStore {
         return SnapshotReader.open(disk, file.path());
     }
 
+    /** Same as {@link #newReader}, and keeps the snapshot's folder while the reader is open. For one snapshot at a time. */
+    public SnapshotReader openToLoad(final SnapshotFile file) {
+        final SnapshotReader reader = newReader(file);
+        loading = reader;
+        if (file.head().hasFiles() && find(file.id()) == null) {
+            reader.close();
+            throw new StorageException("a newer snapshot has replaced this one: file=" + file.path());
+        }
+        return reader;
+    }
+
+    /** Returns the folder that a state machine on disk must create for this snapshot. Does not access the disk. */
+    public Path checkpointFolder(final SnapshotHead head) {
+        return directory.resolve(name(head.index(), head.term()) + SnapshotFolders.CHECKPOINT);
+    }
+
+    /** Deletes each {@link #checkpointFolder}, and what a failed publication has left. No checkpoint may be under way. */
+    public synchronized void deleteCheckpoints() throws IOException {
+        for (final Path folder : filesOf(SnapshotFolders.CHECKPOINT)) {
+            folders.delete(folder);
+        }
+        deleteUnlistedFolders();
+    }
+
+    /** Deletes the folders whose snapshots do not exist. */
+    synchronized void deleteUnlistedFolders() throws IOException {
+        final List<Path> unlisted = filesOf(SnapshotNames.FILES);
+        filesOf(SNAPSHOT).forEach(file -> unlisted.remove(SnapshotNames.folderOf(file)));
+        final SnapshotReader reader = loading;
+        if (reader != null && !reader.isClosed()) {
+            unlisted.remove(reader.folder());
+        }
+        for (final Path folder : unlisted) {
+            folders.delete(folder);
+        }
+    }
+
+    /** Returns the files that a snapshot lists, or none if it cannot be read. The callers then only miss a saving. */
+    List<ListedFile> filesListedIn(final Path snapshot) {
+        try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
+            return reader.files();
+        } catch (final StorageException e) {
+            return List.of();
+        }
+    }
+
+    SnapshotFolders folders() {
+        return folders;
+    }
+
     Disk disk() {
         return disk;
     }
@@ -359,13 +419,19 @@ public final class SnapshotStore {
 
     /** Deletes damaged snapshots and partly received ones, except the file being written. Returns whether it deleted any file. */
     private boolean deletesUnusedBeside(final Path written) throws IOException {
-        final List<Path> unused = filesOf(PARTIAL);
+        final boolean isIncoming = written.startsWith(folders.incoming());
+        final boolean dropsIncoming = !isIncoming && disk.isDirectory(folders.incoming());
+        if (dropsIncoming) {
+            folders.delete(folders.incoming());
+        }
+        // While files are received, the only partial snapshot is the one that lists them.
+        final List<Path> unused = isIncoming ? new ArrayList<>() : filesOf(PARTIAL);
         unused.addAll(filesOf(SET_ASIDE));
         unused.remove(written);
         for (final Path file : unused) {
             disk.deleteInPieces(file);
         }
-        return !unused.isEmpty();
+        return dropsIncoming || !unused.isEmpty();
     }
 
     /** Deletes all snapshots except the newest. Deletes nothing if the newest is damaged. Returns whether it deleted any file. */
@@ -395,7 +461,7 @@ public final class SnapshotStore {
             return;
         }
         try (SnapshotReader reader = newReader(newest)) {
-            reader.verify();
+            reader.verifyChunks(bytes -> {});
         } catch (final StorageException e) {
             if (e.isDamage()) {
                 withdraw(newest);
@@ -415,7 +481,7 @@ public final class SnapshotStore {
         hiddenAfter.accumulateAndGet(index, Math::min);
     }
 
-    private List<SnapshotFile> visible() {
+    List<SnapshotFile> visible() {
         final long index = hiddenAfter.get();
         return index == Long.MAX_VALUE
                 ? retained
@@ -463,9 +529,11 @@ public final class SnapshotStore {
      * Renames a complete and synced file to its final name, and deletes older snapshots. If the store already has a newer snapshot, deletes
      * this file instead.
      *
+     * @param listed the synced files that the snapshot lists, by name
      * @return the newest snapshot
      */
-    synchronized SnapshotFile publish(final Path unfinished, final SnapshotHead head, final long length)
+    synchronized SnapshotFile publish(
+            final Path unfinished, final SnapshotHead head, final long length, final Map<String, Path> listed)
             throws IOException {
         final SnapshotFile newest = latest();
         if (newest != null && head.index() <= newest.head().index()) {
@@ -476,6 +544,9 @@ public final class SnapshotStore {
         }
         final Path path = directory.resolve(name(head.index(), head.term()) + SNAPSHOT);
         final boolean replacesDamaged = disk.exists(path);
+        if (head.hasFiles()) {
+            folders.fill(SnapshotNames.folderOf(path), listed);
+        }
         disk.rename(unfinished, path);
         try {
             disk.syncDirectory(directory);
@@ -521,6 +592,10 @@ public final class SnapshotStore {
                 disk.deleteInPieces(partial);
             }
         }
+        if (filesOf(PARTIAL).isEmpty()) {
+            folders.delete(folders.incoming());
+        }
+        deleteUnlistedFolders();
     }
 
     /** Returns the files whose names end with the given suffix, oldest first. */

@@ -7,6 +7,7 @@ import io.balsa.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -42,6 +43,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
     private final UnsafeBuffer chunk;
     private final FrameChecksum checksum = new FrameChecksum();
     private final ChecksumChain chain = new ChecksumChain();
+    private Map<String, Path> listed = Map.of();
     private int chunkCount;
     private int used = ChunkLayout.HEADER_LENGTH;
     private long contentLength;
@@ -85,6 +87,12 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         return head;
     }
 
+    /** Writes the list of a checkpoint's files, which must be the first content of a snapshot with files. */
+    public void list(final CheckpointScan checkpoint) throws IOException {
+        FileList.write(checkpoint.files(), this);
+        listed = checkpoint.paths();
+    }
+
     /** Returns the length of the state that was written so far, in bytes. */
     public long contentLength() {
         return contentLength;
@@ -123,7 +131,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         force();
         file.close();
         state = State.FAILED;
-        final SnapshotFile published = store.publish(path, head, fileLength);
+        final SnapshotFile published = store.publish(path, head, fileLength, listed);
         free();
         return published;
     }

@@ -34,9 +34,9 @@ final class PacedSnapshotAgent implements Agent {
         if (nowNs < dueNs) {
             return 0;
         }
-        final long before = writer.writtenBytes();
+        final long before = writer.pacedBytes();
         final int work = writer.doWork();
-        final long written = Math.max(0, writer.writtenBytes() - before);
+        final long written = Math.max(0, writer.pacedBytes() - before);
         // Unused bandwidth is not saved for later. So there is no burst after a pause.
         dueNs = nowNs + (long) (written * nsPerByte);
         return work;
@@ -44,7 +44,7 @@ final class PacedSnapshotAgent implements Agent {
 
     /** Returns whether the agent is waiting until it may write again. */
     boolean isWaiting() {
-        return writer.writtenBytes() > 0;
+        return writer.pacedBytes() > 0;
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.apply.AppliedSnapshot;
+import io.balsa.snapshot.CheckpointScan;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * file is deleted, and the previous snapshot stays the newest one.
  */
 public final class SnapshotAgent implements Agent {
+    /** Reading loads the disk less than writing. So this many bytes of a checkpoint count as one written byte. */
+    private static final int READS_PER_WRITE = 4;
+
     private final SnapshotStore store;
     private final Runnable onResult;
     private final AtomicReference<@Nullable AppliedSnapshot> offered = new AtomicReference<>();
@@ -29,6 +34,7 @@ public final class SnapshotAgent implements Agent {
 
     private @Nullable AppliedSnapshot snapshot;
     private @Nullable SnapshotWriter writer;
+    private @Nullable CheckpointScan scan;
 
     /**
      * Creates an idle agent.
@@ -88,6 +94,11 @@ public final class SnapshotAgent implements Agent {
         return opened == null ? 0 : opened.contentLength();
     }
 
+    /** Same as {@link #writtenBytes}, plus a share of the bytes that were read from a checkpoint. */
+    long pacedBytes() {
+        return writtenBytes() + (scan == null ? 0 : scan.readBytes() / READS_PER_WRITE);
+    }
+
     @Override
     public int doWork() {
         final AppliedSnapshot underWay = snapshot == null ? take() : snapshot;
@@ -123,8 +134,13 @@ public final class SnapshotAgent implements Agent {
 
     private void step(final AppliedSnapshot underWay) throws IOException {
         final SnapshotWriter opened = writer;
-        if (opened == null) {
-            begin(underWay);
+        if (scan == null && underWay.head().hasFiles()) {
+            underWay.finishCheckpoint();
+            scan = new CheckpointScan(store, underWay.head());
+        } else if (opened == null) {
+            if (scan == null || !scan.step()) {
+                begin(underWay);
+            }
         } else if (!underWay.write(opened)) {
             final SnapshotFile published = opened.publish();
             end(underWay, published, null);
@@ -138,6 +154,9 @@ public final class SnapshotAgent implements Agent {
             end(underWay, newest, null);
         } else {
             writer = SnapshotWriter.create(store, underWay.head());
+            if (scan != null) {
+                writer.list(scan);
+            }
         }
     }
 
@@ -145,10 +164,13 @@ public final class SnapshotAgent implements Agent {
         final SnapshotWriter opened = writer;
         writer = null;
         snapshot = null;
+        CloseHelper.close(scan);
+        scan = null;
         Exception told = error;
-        try (ended) {
-            if (opened != null) {
-                opened.close();
+        try (ended;
+                opened) {
+            if (ended.head().hasFiles()) {
+                store.deleteCheckpoints();
             }
         } catch (final Exception e) {
             if (told == null) {

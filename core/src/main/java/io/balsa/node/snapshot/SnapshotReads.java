@@ -4,6 +4,7 @@ import io.balsa.apply.AdministratorCheck;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;
@@ -161,7 +162,7 @@ final class SnapshotReads implements Agent {
                     .order(ByteOrder.LITTLE_ENDIAN);
             source.read(Math.max(0, request.offset()), body.putLong(length));
             return new Answer(request, ResponseStatus.OK, body.array());
-        } catch (final IOException e) {
+        } catch (final IOException | StorageException e) {
             return refusal(
                     request, "the snapshot cannot be read: index=" + request.index() + ", reason=" + e.getMessage());
         } catch (final OutOfMemoryError e) {

@@ -11,6 +11,7 @@ import io.balsa.snapshot.SnapshotSender;
 import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * {@value #PATIENCE} requests, or the number of members if that is more. If no member has such a snapshot, the node gives up, and the
  * leader makes a new offer. The incomplete snapshot with the most received bytes stays on disk. A later transfer resumes that snapshot, if
  * the leader's log still has all entries after that snapshot.
+ *
+ * <p>The files of different members have little in common. So a node that has received some files stays with their writer, even under a new
+ * leader, and prefers that writer's newer snapshot.
  *
  * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
  * offers a snapshot again. The node waits the same number of ticks if it has the snapshot but could not install it.
@@ -148,6 +152,7 @@ final class SnapshotTransfer implements Agent {
             askAnother();
         }
         work += send();
+        work += check();
         work += ask() ? 1 : 0;
         if (work > 0) {
             wakeup.run();
@@ -286,8 +291,9 @@ final class SnapshotTransfer implements Agent {
                 end(SnapshotRing.Kind.RECEIVED, newest.id(), REST_TICKS);
                 return;
             }
+            final int firstId = firstToAsk(from);
             final SnapshotId begun = receiver.longestBegun(leastIndex);
-            begin(begun == null ? id : begun, prefersFollowers ? memberAfter(nodeId, from) : from);
+            begin(begun == null ? id : begun, firstId);
             if (begun != null && !begun.equals(id)) {
                 instead = id;
                 insteadAt = from;
@@ -295,6 +301,14 @@ final class SnapshotTransfer implements Agent {
         } catch (final IOException e) {
             fail(id, e);
         }
+    }
+
+    private int firstToAsk(final int leaderId) throws IOException {
+        final int writerId = receiver.writerOfBegunFiles();
+        if (writerId != 0 && writerId != nodeId && Arrays.stream(nodeIds.get()).anyMatch(id -> id == writerId)) {
+            return writerId;
+        }
+        return prefersFollowers ? memberAfter(nodeId, leaderId) : leaderId;
     }
 
     /** Returns whether a snapshot is damaged. If so, withdraws it from the store. This node must then receive the snapshot again. */
@@ -334,6 +348,10 @@ final class SnapshotTransfer implements Agent {
             return;
         }
         if (other.index() >= leastIndex && !other.equals(asked)) {
+            if (receiver.hasFiles() && other.writer() == asked.writer() && other.index() > asked.index()) {
+                begin(other, from);
+                return;
+            }
             instead = other;
             insteadAt = from;
         }
@@ -352,7 +370,7 @@ final class SnapshotTransfer implements Agent {
 
     /** Handles a broken connection. The requests that were sent to that node are lost, even if it has connected again. */
     private void onLeft(final int from) {
-        sender.forget(from);
+        sender.onDisconnected(from);
         if (from == sourceId) {
             isInPart = false;
             requests.restart();
@@ -403,9 +421,30 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
+    /** Lets the receiver examine the files that this node already has. */
+    private int check() {
+        final SnapshotId id = wanted;
+        if (id == null || !receiver.isChecking()) {
+            return 0;
+        }
+        // The receiver ignores parts meanwhile, so request them again afterwards.
+        turnTo(sourceId);
+        try {
+            if (receiver.check()) {
+                out.offer(SnapshotRing.Kind.PULL, sourceId, id, SnapshotSender.NO_MORE_PARTS, 1);
+                SnapshotEvents.received(nodeId, id);
+                end(SnapshotRing.Kind.RECEIVED, id);
+            }
+        } catch (final IOException e) {
+            fail(id, e);
+        }
+        return 1;
+    }
+
     private boolean ask() {
         final SnapshotId id = wanted;
         if (id == null
+                || receiver.isChecking()
                 || !requests.isDue(receiver.wantedPart())
                 || !out.offer(SnapshotRing.Kind.PULL, sourceId, id, requests.fromPart(), requests.count())) {
             return false;

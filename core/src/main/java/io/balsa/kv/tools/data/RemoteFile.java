@@ -3,8 +3,7 @@ package io.balsa.kv.tools.data;
 import io.balsa.client.ClientException;
 import io.balsa.client.SnapshotPiece;
 import io.balsa.client.StatusProbe;
-import io.balsa.disk.DiskFile;
-import io.balsa.disk.DiskMapping;
+import io.balsa.disk.ReadOnlyFile;
 import io.balsa.kv.tools.ClusterException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one owner; blocks.
  */
-final class RemoteFile implements DiskFile {
+final class RemoteFile implements ReadOnlyFile {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final StatusProbe node;
@@ -91,29 +90,5 @@ final class RemoteFile implements DiskFile {
     @Override
     public void close() {
         node.close();
-    }
-
-    @Override
-    public void write(final long position, final ByteBuffer source) {
-        throw readOnly();
-    }
-
-    @Override
-    public void writeZeroes(final long position, final long length) {
-        throw readOnly();
-    }
-
-    @Override
-    public void force() {
-        throw readOnly();
-    }
-
-    @Override
-    public DiskMapping map(final int length) {
-        throw new UnsupportedOperationException("a file on another machine cannot be mapped: file=" + path());
-    }
-
-    private UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("a file on another machine cannot be written: file=" + path());
     }
 }
