@@ -20,9 +20,9 @@ public final class AdministratorCheck {
         this.apply = apply;
     }
 
-    /** Returns whether the state machine can decide now. It cannot decide while it loads a snapshot. */
+    /** Returns whether the state machine can decide now. It cannot decide while it loads a snapshot, or runs on the apply thread. */
     public boolean isPossible() {
-        return !apply.isAwaitingRestore();
+        return apply.isAtHand();
     }
 
     /**
@@ -46,6 +46,7 @@ public final class AdministratorCheck {
      * @param credentials the credentials that the client has sent
      */
     public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
+        apply.requireNotLent();
         apply.runningCall().begin(ServiceCall.ADMISSION);
         try {
             stateMachine.checkAdministrator(apply.users().ofConnection(connectionId), credentials);

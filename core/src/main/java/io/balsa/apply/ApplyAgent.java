@@ -22,6 +22,7 @@ import io.balsa.statemachine.UnknownVersionException;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * that sends a command again.
  *
  * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and
- * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}. The agent may also run on the
- * consensus thread. The commit index is published with a release store after the entries are in the log. The agent reads it with an acquire
+ * {@link #appliedIndex}. All other methods run on the thread that owns the agent, between calls of {@link #doWork}. That is the duty
+ * cycle, unless the agent {@link #isLent}. The commit index is published with a release store after the entries are in the log. The agent reads it with an acquire
  * load before it reads the entries.
  *
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
@@ -48,10 +49,9 @@ import org.jspecify.annotations.Nullable;
  * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
-    private final LogCursor cursor;
+    private final EgressRing egress;
     private final StateMachine stateMachine;
     private final SessionTable sessions;
-    private final MembershipHandler memberships;
     private final WorkLimit limit;
 
     private final PendingReply reply;
@@ -78,6 +78,9 @@ public final class ApplyAgent implements Agent {
     /** Whether the state machine has changed since the last call of {@link StateMachine#onBatchEnd}. */
     private boolean hasChanged;
 
+    private LogCursor cursor;
+    private MembershipHandler memberships;
+    private @Nullable ApplyTurns turns;
     private long appliedTerm;
     private @Nullable DiskState diskState;
     private @Nullable ApplyException failure;
@@ -103,6 +106,7 @@ public final class ApplyAgent implements Agent {
             final int maxResponseLength) {
         PendingReply.requireFit(maxResponseLength, egress);
         this.cursor = cursor;
+        this.egress = egress;
         this.stateMachine = stateMachine;
         calls = new MachineCalls(stateMachine);
         exceptions = calls.exceptions();
@@ -167,6 +171,85 @@ public final class ApplyAgent implements Agent {
         exceptions.onRestored(appliedIndex());
     }
 
+    /** Moves the work of this agent to the apply thread. The duty cycle must then run the result in place of {@link #doWork}. */
+    public ApplyTurns runOn(final ApplyThread thread) {
+        turns = new ApplyTurns(this, thread, cursor, memberships, egress);
+        cursor = thread.entries;
+        memberships = turns::onMembershipEntry;
+        queries.queueAnswersIn(thread.provenQueries);
+        // A slow hash does not pause the duty cycle, so the other nodes need no warning.
+        hashes.beforeFirstStateHash(null);
+        return turns;
+    }
+
+    /** Returns whether the apply thread has this agent, so that the duty cycle must not use the state; see {@link ApplyTurns}. */
+    public boolean isLent() {
+        return turns != null && turns.isLent();
+    }
+
+    /** Returns for how many ticks the apply thread has been in its current turn. */
+    public long lentTicks() {
+        return turns == null ? 0 : turns.lentTicks();
+    }
+
+    /** Returns whether the duty cycle may use the state: neither the apply thread nor the snapshot thread has it. */
+    public boolean isAtHand() {
+        return !isLent() && !awaitingRestore;
+    }
+
+    /** Like {@link #isAtHand}, for a caller that retries at the end of each cycle. Under load, the agent is otherwise always lent then. */
+    public boolean tryKeepAtHand() {
+        if (turns != null) {
+            turns.want();
+        }
+        return isAtHand();
+    }
+
+    /** Returns whether new commands must wait for the apply thread. */
+    public boolean isBackPressured() {
+        return turns != null && (turns.isLent() || turns.isFarBehind());
+    }
+
+    void requireNotLent() {
+        if (isLent()) {
+            throw new IllegalStateException("the duty cycle uses the state while the apply thread has it");
+        }
+    }
+
+    /** Returns whether {@link #doWork} would do anything, if it could read the entries up to an index. */
+    boolean hasWork(final long readableIndex) {
+        if (failure != null || exceptions.isWaiting()) {
+            return failure != null;
+        }
+        final long index = appliedIndex.getPlain();
+        return index < readableIndex
+                || !placed
+                || !reply.isSent()
+                || exceptions.isJustConfirmed()
+                || (!exceptions.isInDoubt() && (queries.hasWork(index) || eventSender.hasWork()));
+    }
+
+    /** Sets the action that wakes the duty cycle when another thread has written the answer to a query. */
+    public void wakeWith(final Runnable action) {
+        queries.wakeWith(action);
+    }
+
+    /** Returns whether {@link #sendLateAnswers} has work. Threading: the duty cycle, at any time. */
+    public boolean hasLateAnswers() {
+        final LateAnswers late = queries.late();
+        return late != null && late.isPending();
+    }
+
+    /** Sends the answers that other threads have written, and returns their number. Threading: the duty cycle, at any time. */
+    public int sendLateAnswers() {
+        final LateAnswers late = queries.late();
+        return late == null ? 0 : late.send(egress);
+    }
+
+    long commitIndex() {
+        return commitIndex.getPlain();
+    }
+
     /** Sets the commit index, which must never decrease. */
     public void onCommit(final long index) {
         if (index < commitIndex.getPlain()) {
@@ -194,6 +277,7 @@ public final class ApplyAgent implements Agent {
      * @param length length of that payload, including the header before the command
      */
     public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
+        requireNotLent();
         if (awaitingRestore || failure != null) {
             return true;
         }
@@ -214,6 +298,7 @@ public final class ApplyAgent implements Agent {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        requireNotLent();
         return failure == null
                 && queries.answer(appliedIndex.getPlain(), limit, connectionId, correlationId, buffer, offset, length);
     }
@@ -223,9 +308,9 @@ public final class ApplyAgent implements Agent {
         return appliedIndex.getAcquire();
     }
 
-    /** Returns the term of the last applied entry, or 0 before the first one. Threading: the thread that runs the agent. */
+    /** Returns the term of the last applied entry, or 0 before the first one. Threading: the duty cycle, at any time. */
     public long appliedTerm() {
-        return appliedTerm;
+        return turns != null && turns.isLent() ? turns.appliedTerm : appliedTerm;
     }
 
     /** Returns the recent hashes of the state, by log index. Threading: the thread that runs the agent. */
@@ -283,6 +368,16 @@ public final class ApplyAgent implements Agent {
                         clock.image(),
                         SessionImage.of(sessions, events),
                         state);
+    }
+
+    /** Like {@link #beginSnapshot(SnapshotHead)}, but on the apply thread if there is one. The duty cycle gives the result to the taker. */
+    public void beginSnapshot(final SnapshotHead head, final Consumer<@Nullable AppliedSnapshot> taker) {
+        requireNotLent();
+        if (turns == null) {
+            taker.accept(beginSnapshot(head));
+        } else {
+            turns.beginSnapshot(head, taker);
+        }
     }
 
     /**
@@ -353,6 +448,7 @@ public final class ApplyAgent implements Agent {
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      */
     public void awaitRestore() {
+        requireNotLent();
         awaitingRestore = true;
     }
 
@@ -361,9 +457,9 @@ public final class ApplyAgent implements Agent {
         return awaitingRestore;
     }
 
-    /** Returns the active command version. Threading: the thread that runs the agent, between calls of {@link #doWork}. */
+    /** Returns the active command version. Threading: the duty cycle, at any time. */
     public int commandVersion() {
-        return version.inForce();
+        return turns != null && turns.isLent() ? turns.commandVersion : version.inForce();
     }
 
     /** Returns the time of the cluster, see {@link Timers#timeMs}. */
@@ -376,6 +472,7 @@ public final class ApplyAgent implements Agent {
      * no timer.
      */
     public long nextTimerMs() {
+        requireNotLent();
         return clock.nextExpiryMs();
     }
 
@@ -441,6 +538,9 @@ public final class ApplyAgent implements Agent {
         if (diskState != null && !diskState.isWritten() && !isInEntry && !exceptions.isInDoubt()) {
             writeBatch(diskState);
         }
+        if (turns != null) {
+            turns.onBatchEnded();
+        }
         return flushed + applied + (exceptions.isInDoubt() ? 0 : serveQueries() + eventSender.run(limit));
     }
 
@@ -469,7 +569,7 @@ public final class ApplyAgent implements Agent {
                 && reply.isSent()
                 && !exceptions.isWaiting()
                 && (isInEntry || cursor.tryNext(untilIndex))) {
-            if (!isInEntry && rights.mustWait(cursor)) {
+            if (!isInEntry && turns == null && rights.mustWait(cursor)) {
                 cursor.seek(cursor.index());
                 break;
             }

@@ -77,6 +77,11 @@ final class EventSender {
         return requestBySession.size();
     }
 
+    /** Returns whether {@link #run} has a request to check. */
+    boolean hasWork() {
+        return !due.isEmpty();
+    }
+
     /** Returns false if an answer is waiting for space in the egress ring. */
     boolean isReady() {
         return !isBlocked;

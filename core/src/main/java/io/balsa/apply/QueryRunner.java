@@ -3,14 +3,19 @@ package io.balsa.apply;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.ResponseStatus;
+import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteOrder;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the queries of a {@link ReadQueue}.
  *
- * <p>Threading: the apply thread. Any thread may read {@link #count}.
+ * <p>Threading: the apply thread. Any thread may read {@link #count} and {@link #late}.
  */
 final class QueryRunner {
     private final ReadQueue reads;
@@ -23,6 +28,18 @@ final class QueryRunner {
     private final AtomicLong count = new AtomicLong();
     /** Whether {@link #answer} was called since the last {@link #run}. */
     private boolean isAnswering;
+
+    private final BiConsumer<Executor, Consumer<ResponseWriter>> deferral = this::defer;
+    private Runnable wakeCycle = () -> {};
+    private @Nullable ReadQueue proven;
+    private boolean isProvenFirst;
+    private volatile @Nullable LateAnswers late;
+
+    // The query that is running.
+    private long runningConnectionId;
+    private long runningCorrelationId;
+    private long runningIndex;
+    private boolean isDeferred;
 
     QueryRunner(
             final ReadQueue reads,
@@ -41,6 +58,32 @@ final class QueryRunner {
         this.maxResponseLength = maxResponseLength;
     }
 
+    /** Sets the action that wakes the duty cycle for a late answer. */
+    void wakeWith(final Runnable action) {
+        wakeCycle = action;
+    }
+
+    /** Makes {@link #answer} put its queries into a queue, for the next {@link #run}. */
+    void queueAnswersIn(final ReadQueue queue) {
+        proven = queue;
+    }
+
+    /** Returns null until the state machine has deferred an answer. */
+    @Nullable
+    LateAnswers late() {
+        return late;
+    }
+
+    /** Returns whether {@link #run} has a query to answer. */
+    boolean hasWork(final long appliedIndex) {
+        return isReady() && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex)));
+    }
+
+    private boolean isReady() {
+        final LateAnswers answers = late;
+        return reply.isSent() && events.isReady() && (answers == null || answers.hasRoom());
+    }
+
     /** Returns the number of executed queries, not counting rejected ones. */
     long count() {
         return count.getAcquire();
@@ -54,22 +97,32 @@ final class QueryRunner {
      */
     int run(final long appliedIndex, final WorkLimit limit) {
         isAnswering = false;
+        if (proven == null) {
+            return run(reads, appliedIndex, limit);
+        }
+        // The queues alternate. Otherwise, the first one could always take all room for late answers.
+        isProvenFirst = !isProvenFirst;
+        return run(isProvenFirst ? proven : reads, appliedIndex, limit)
+                + run(isProvenFirst ? reads : proven, appliedIndex, limit);
+    }
+
+    private int run(final ReadQueue queue, final long appliedIndex, final WorkLimit limit) {
         limit.begin();
-        while (limit.isOpen() && reply.isSent() && events.isReady() && reads.next(appliedIndex)) {
-            if (reads.isRefused()) {
+        while (limit.isOpen() && isReady() && queue.next(appliedIndex)) {
+            if (queue.isRefused()) {
                 refuse();
-            } else if (reads.isEventRequest()) {
+            } else if (queue.isEventRequest()) {
                 askForEvents();
             } else {
                 execute(
                         appliedIndex,
-                        reads.connectionId(),
-                        reads.correlationId(),
-                        reads.buffer(),
-                        reads.offset(),
-                        reads.length());
+                        queue.connectionId(),
+                        queue.correlationId(),
+                        queue.buffer(),
+                        queue.offset(),
+                        queue.length());
             }
-            reads.remove();
+            queue.remove();
             limit.onDone();
         }
         return limit.count();
@@ -110,11 +163,16 @@ final class QueryRunner {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (proven != null) {
+            final boolean isQueued = proven.offer(0, connectionId, correlationId, buffer, offset, length);
+            proven.onReady(0, appliedIndex);
+            return isQueued;
+        }
         if (!isAnswering) {
             isAnswering = true;
             limit.begin();
         }
-        if (!limit.isOpen() || !reply.isSent() || !events.isReady()) {
+        if (!limit.isOpen() || !isReady()) {
             return false;
         }
         execute(appliedIndex, connectionId, correlationId, buffer, offset, length);
@@ -130,10 +188,31 @@ final class QueryRunner {
             final int offset,
             final int length) {
         response.open(maxResponseLength);
+        runningConnectionId = connectionId;
+        runningCorrelationId = correlationId;
+        runningIndex = appliedIndex;
+        isDeferred = false;
+        response.deferTo(deferral);
         final ResponseStatus status = calls.query(
                 connectionId, users.ofConnection(connectionId), buffer, offset, length, response, appliedIndex);
+        response.deferTo(null);
         response.seal();
         count.setRelease(count.getPlain() + 1);
-        reply.request(connectionId, correlationId, status, response.sendLength());
+        if (!isDeferred) {
+            reply.request(connectionId, correlationId, status, response.sendLength());
+        }
+    }
+
+    private void defer(final Executor executor, final Consumer<ResponseWriter> answer) {
+        if (isDeferred) {
+            throw new IllegalStateException("the query already has a late answer; call later at most once");
+        }
+        LateAnswers answers = late;
+        if (answers == null) {
+            answers = new LateAnswers(calls, maxResponseLength, wakeCycle);
+            late = answers;
+        }
+        answers.start(runningConnectionId, runningCorrelationId, runningIndex, executor, answer);
+        isDeferred = true;
     }
 }

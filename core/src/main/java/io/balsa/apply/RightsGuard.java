@@ -90,6 +90,11 @@ public final class RightsGuard {
         return sessions.isNew(sessionId, sequence);
     }
 
+    /** Returns the index up to which no entry {@link #mustWait}. This does not call the state machine. */
+    long lastSafeIndex() {
+        return machine == null ? Long.MAX_VALUE : durableIndex.getAsLong();
+    }
+
     /** Returns whether the entry at the cursor must wait for this node's disk. */
     boolean mustWait(final LogCursor entry) {
         return entry.index() > durableIndex.getAsLong() && changesRights(entry);

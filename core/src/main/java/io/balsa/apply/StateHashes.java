@@ -61,7 +61,7 @@ public final class StateHashes {
     }
 
     /** Sets an action that runs one duty cycle before the first call of {@link StateMachine#stateHash}, whose duration is unknown. */
-    public void beforeFirstStateHash(final Runnable action) {
+    public void beforeFirstStateHash(final @Nullable Runnable action) {
         beforeFirstStateHash = action;
     }
 

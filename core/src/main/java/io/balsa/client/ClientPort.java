@@ -50,7 +50,10 @@ public interface ClientPort extends AutoCloseable {
      */
     default void guardSessions(final SessionGuard guard) {}
 
-    /** Returns the user name in the certificate of a connection; empty if there is none, or if the connection is closed. */
+    /**
+     * Returns the user name in the certificate of a connection; empty if there is none, or if the connection is closed. If the node has an
+     * apply thread, that thread calls this method, too.
+     */
     default String userOf(final long connectionId) {
         return "";
     }

@@ -42,6 +42,7 @@ public final class EgressRing {
     private static final int FIFTH_OFFSET = 32;
     private static final int RESPONSE_OFFSET = FOURTH_OFFSET;
 
+    private static final long NOT_HELD = Long.MAX_VALUE;
     private static final int LEADER_BITS = 32;
     private static final long LEADER_MASK = 0xFFFF_FFFFL;
 
@@ -55,6 +56,9 @@ public final class EgressRing {
 
     /** Owned by the polling thread: the value of {@code leader} that it delivered last. */
     private long polledLeader;
+
+    /** Answers from this position on stay in the ring. */
+    private volatile long heldPosition = NOT_HELD;
 
     /**
      * Allocates the ring.
@@ -180,6 +184,24 @@ public final class EgressRing {
     }
 
     /**
+     * Keeps all answers that are offered from now on in the ring, until {@link #release}. Only the polling thread may call this.
+     *
+     * @hidden only the node uses it
+     */
+    public void hold() {
+        heldPosition = ring.producerPosition();
+    }
+
+    /**
+     * Ends {@link #hold}. Any thread may call this.
+     *
+     * @hidden only the node uses it
+     */
+    public void release() {
+        heldPosition = NOT_HELD;
+    }
+
+    /**
      * Delivers a change of the leader, if there is one. Then delivers the answers, oldest first.
      *
      * @param limit maximum number of answers to deliver, at least 1
@@ -197,6 +219,14 @@ public final class EgressRing {
             return count;
         }
         reader.handler = handler;
+        final long end = heldPosition;
+        if (end != NOT_HELD) {
+            int before = 0;
+            while (before < limit && ring.consumerPosition() < end) {
+                before += ring.read(reader, 1);
+            }
+            return count + before;
+        }
         final int read = ring.read(reader, limit);
         return count + read + (Rings.isAtBeginning(ring) ? ring.read(reader, limit - read) : 0);
     }

@@ -7,7 +7,6 @@ import io.balsa.client.IngressRing;
 import io.balsa.client.LocalPort;
 import io.balsa.client.SessionGuard;
 import io.balsa.client.StatusSource;
-import io.balsa.tls.CertificateUser;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.Map;
@@ -101,8 +100,7 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public String userOf(final long connectionId) {
-        final GatewayConnection connection = connections.find(connectionId);
-        return connection == null ? CertificateUser.NONE : connection.user();
+        return connections.userOf(connectionId);
     }
 
     @Override

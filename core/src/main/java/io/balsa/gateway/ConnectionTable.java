@@ -2,6 +2,7 @@ package io.balsa.gateway;
 
 import io.balsa.client.GatewayCounters;
 import io.balsa.link.Link;
+import io.balsa.tls.CertificateUser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +109,13 @@ final class ConnectionTable {
         final int slot = slotOf(connectionId);
         final GatewayConnection connection = slot < slots.length ? slots[slot] : null;
         return connection != null && connection.isConnected() && connection.id() == connectionId ? connection : null;
+    }
+
+    /** Returns the user of a connection. Any thread that has got the id from the gateway may call this, because a slot keeps its object. */
+    String userOf(final long connectionId) {
+        final int slot = slotOf(connectionId);
+        final GatewayConnection connection = slot < slots.length ? slots[slot] : null;
+        return connection == null ? CertificateUser.NONE : connection.userOf(connectionId);
     }
 
     /** Returns the connection in a slot, or null if the slot is free. The slot must be less than {@link #capacity()}. */

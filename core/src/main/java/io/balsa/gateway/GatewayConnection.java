@@ -78,7 +78,9 @@ final class GatewayConnection implements Consumer<SelectionKey> {
      */
     private boolean readsLastMessages;
 
-    private String user = CertificateUser.NONE;
+    /** Null without an open socket. The apply thread reads this, perhaps after another client has got the slot. */
+    private volatile @Nullable Login login;
+
     private long sessionId;
     private long leadershipVersion;
     /** The {@link ClientAddresses#listVersion} of the last member list that was sent to the client. */
@@ -109,7 +111,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         readPaused = false;
         writePending = false;
         readsLastMessages = false;
-        user = CertificateUser.NONE;
+        login = null;
         sessionId = NO_SESSION;
         lastReadNs = nowNs;
         waitingSinceNs = nowNs;
@@ -139,6 +141,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
 
     /** Closes the link and releases the buffers; called by {@link ConnectionTable#close}. */
     void closeLink() {
+        login = null;
         state = State.CLOSED;
         CloseHelper.quietClose(link);
         link = null;
@@ -280,7 +283,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         enter(State.OPEN);
         leadershipVersion = currentLeadershipVersion;
         if (link instanceof SocketLink socket) {
-            user = CertificateUser.of(socket.channel());
+            login = new Login(id, CertificateUser.of(socket.channel()));
         }
     }
 
@@ -329,8 +332,16 @@ final class GatewayConnection implements Consumer<SelectionKey> {
 
     /** Returns the user name in the client's certificate. Empty before the handshake, or if the client has no user name. */
     String user() {
-        return user;
+        return userOf(id);
     }
+
+    /** Like {@link #user}, but empty if this slot no longer has the given connection. Any thread may call this. */
+    String userOf(final long connectionId) {
+        final Login known = login;
+        return known != null && known.connectionId == connectionId ? known.user : CertificateUser.NONE;
+    }
+
+    private record Login(long connectionId, String user) {}
 
     long id() {
         return id;

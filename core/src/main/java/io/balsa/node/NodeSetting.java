@@ -206,7 +206,14 @@ public enum NodeSetting {
      * syncs less often. The value is capped at {@link #TICK_MS}. 0: all followers get each entry at once.
      */
     APPEND_SPARE_MS(
-            "append.spare.ms", 10, 0, 100, "milliseconds that entries wait for a follower that no commit needs");
+            "append.spare.ms", 10, 0, 100, "milliseconds that entries wait for a follower that no commit needs"),
+    /**
+     * 1: the state machine runs on a thread of its own, so a slow call causes no election. 0: it runs in the duty cycle, which is faster for
+     * a state in memory. 2: like 1 for a {@link io.balsa.statemachine.DiskStateMachine} on a node with threads, otherwise like 0.
+     */
+    APPLY_THREAD("apply.thread", 2, 0, 2, "1 to give the state machine its own thread, 2 only if its state is on disk"),
+    /** If one batch on the apply thread takes this long, a leader asks another node to lead, and the node's liveness check fails. */
+    APPLY_STALL_MS("apply.stall.ms", 30_000, 100, 86_400_000, "milliseconds until the apply thread counts as hanging");
 
     private final String key;
     private final long defaultValue;

@@ -5,12 +5,14 @@ import io.balsa.disk.StorageException;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,7 @@ public final class MachineCalls {
     private @Nullable CallEffects effects;
 
     private boolean isApplying;
-    private long failedCount;
+    private final AtomicLong failedCount = new AtomicLong();
 
     public MachineCalls(final StateMachine stateMachine) {
         this.stateMachine = stateMachine;
@@ -265,20 +267,32 @@ public final class MachineCalls {
         try {
             stateMachine.query(user, question, 0, length, response);
             return response.status();
-        } catch (final CommandRejectedException e) {
-            response.explain(String.valueOf(e.getMessage()));
-            return ResponseStatus.QUERY_FAILED;
         } catch (final Throwable e) {
-            throwUnlessHarmless(e);
-            onFailed("while answering a query; the client got this error", e);
-            response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
-            return ResponseStatus.QUERY_FAILED;
+            return onQueryFailed(e, response, appliedIndex);
         } finally {
             running.endQuery();
             if (BorrowedViews.REVOKED) {
                 question.wrap(0, 0);
             }
         }
+    }
+
+    /** Writes into the response why a query has failed, unless the disk of the state has failed. Any thread may call this. */
+    public ResponseStatus onQueryFailed(final Throwable e, final ResponseBuffer response, final long appliedIndex) {
+        if (stateMachine instanceof DiskStateMachine && hasCause(e, ApplyException.class)) {
+            throw new ApplyException(
+                    "a query could not read the state on disk: appliedIndex=" + appliedIndex + ", cause=" + textOf(e)
+                            + "; the node stops. Repair the disk, and start the node again",
+                    e);
+        }
+        if (e instanceof CommandRejectedException) {
+            response.explain(String.valueOf(e.getMessage()));
+        } else {
+            throwUnlessHarmless(e);
+            onFailed("while answering a query; the client got this error", e);
+            response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
+        }
+        return ResponseStatus.QUERY_FAILED;
     }
 
     /**
@@ -299,9 +313,15 @@ public final class MachineCalls {
      * all nodes receive.
      */
     private static boolean isFaultOfThisNode(final Exception thrown) {
+        return hasCause(thrown, Error.class)
+                || hasCause(thrown, ApplyException.class)
+                || hasCause(thrown, StorageException.class);
+    }
+
+    private static boolean hasCause(final Throwable thrown, final Class<? extends Throwable> type) {
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
-            if (cause instanceof Error || cause instanceof ApplyException || cause instanceof StorageException) {
+            if (type.isInstance(cause)) {
                 return true;
             }
             cause = cause.getCause();
@@ -322,7 +342,7 @@ public final class MachineCalls {
 
     /** Logs only the first, second, fourth, eighth error and so on. So a client that repeats a failing request cannot fill the disk. */
     private void onFailed(final String circumstances, final Throwable cause) {
-        if (Long.bitCount(++failedCount) != 1) {
+        if (Long.bitCount(failedCount.incrementAndGet()) != 1) {
             return;
         }
         final String text = "the state machine threw an exception " + circumstances;

@@ -4,9 +4,14 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMemory;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the current response while it is written, and until it is sent.
@@ -19,6 +24,7 @@ public final class ResponseBuffer implements ResponseWriter {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private int capacity;
     private int length;
+    private @Nullable BiConsumer<Executor, Consumer<ResponseWriter>> deferral;
 
     /** Reserves memory for a response. */
     public ResponseBuffer(final int maxResponseLength) {
@@ -60,7 +66,7 @@ public final class ResponseBuffer implements ResponseWriter {
     }
 
     /** Returns {@code RESPONSE_TOO_LARGE} if the response is too long to be sent, otherwise {@code OK}. */
-    ResponseStatus status() {
+    public ResponseStatus status() {
         return length > capacity ? ResponseStatus.RESPONSE_TOO_LARGE : ResponseStatus.OK;
     }
 
@@ -71,6 +77,20 @@ public final class ResponseBuffer implements ResponseWriter {
 
     public MutableDirectBuffer bytes() {
         return memory;
+    }
+
+    /** Sets what {@link #later} does. With null, it answers at once. */
+    public void deferTo(final @Nullable BiConsumer<Executor, Consumer<ResponseWriter>> newDeferral) {
+        deferral = newDeferral;
+    }
+
+    @Override
+    public void later(final Executor executor, final Consumer<ResponseWriter> answer) {
+        if (deferral == null) {
+            answer.accept(this);
+        } else {
+            deferral.accept(executor, Objects.requireNonNull(answer, "answer"));
+        }
     }
 
     @Override

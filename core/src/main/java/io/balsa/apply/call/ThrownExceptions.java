@@ -137,6 +137,11 @@ public final class ThrownExceptions {
         isJustConfirmed = true;
     }
 
+    /** Returns what {@link #takeConfirmation} would return. */
+    public boolean isJustConfirmed() {
+        return isJustConfirmed;
+    }
+
     /** Returns true once after each {@link #confirm}. */
     public boolean takeConfirmation() {
         final boolean wasConfirmed = isJustConfirmed;

@@ -157,11 +157,18 @@ public final class NodeEvents {
                 peerCount);
     }
 
-    public static void blocked(final int nodeId, final String verb, final String call, final long lengthMs) {
+    public static void blocked(
+            final int nodeId,
+            final String verb,
+            final String call,
+            final long lengthMs,
+            final boolean isOnApplyThread) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} {1} blocked by its service: call={2}, ms={3}; a node does nothing else during such a call,"
-                        + " so keep it below 100 ms",
+                "node {0} {1} blocked by its service: call={2}, ms={3}; "
+                        + (isOnApplyThread
+                                ? "its clients wait during such a call"
+                                : "a node does nothing else during such a call, so keep it below 100 ms"),
                 nodeId,
                 verb,
                 call,

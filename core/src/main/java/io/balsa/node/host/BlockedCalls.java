@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and reports calls to the service that block the duty cycle. It looks at the {@link RunningCall} every {@link #LOOK_MS}, which is
@@ -36,7 +37,7 @@ public final class BlockedCalls implements Agent {
     private final int nodeId;
     private final NanoClock clock;
     private final RunningCall call;
-    private final LongConsumer tellBusy;
+    private final @Nullable LongConsumer tellBusy;
     private final AtomicLongArray totalNs = new AtomicLongArray(KINDS);
     private final long[] loggedAtNs = new long[KINDS];
     private final long[] loggedLengthNs = new long[KINDS];
@@ -48,8 +49,12 @@ public final class BlockedCalls implements Agent {
     private volatile ServiceCall kind = ServiceCall.APPLY;
     private volatile long blockedNs;
 
-    /** @param tellBusy tells the client of a connection that its query is still running */
-    public BlockedCalls(final int nodeId, final NanoClock clock, final RunningCall call, final LongConsumer tellBusy) {
+    /**
+     * @param tellBusy tells the client of a connection that its query is still running; null with an apply thread, because the duty cycle
+     *     then keeps the client port and answers pings
+     */
+    public BlockedCalls(
+            final int nodeId, final NanoClock clock, final RunningCall call, final @Nullable LongConsumer tellBusy) {
         this.nodeId = nodeId;
         this.clock = clock;
         this.call = call;
@@ -86,7 +91,7 @@ public final class BlockedCalls implements Agent {
         kind = RunningCall.kindOf(seenId);
         totalNs.addAndGet(kind.ordinal(), lengthNs - blockedNs);
         blockedNs = lengthNs;
-        if (lengthNs < MOST_BUSY_NS) {
+        if (tellBusy != null && lengthNs < MOST_BUSY_NS) {
             call.tryBorrowPort(tellBusy);
         }
         if (lengthNs >= logAfterNs) {
@@ -109,10 +114,15 @@ public final class BlockedCalls implements Agent {
 
     private void log(final String verb, final long lengthNs) {
         try {
-            NodeEvents.blocked(nodeId, verb, kind.methods(), TimeUnit.NANOSECONDS.toMillis(lengthNs));
+            final boolean isBeside = hasApplyThread() && kind != ServiceCall.ADMISSION && kind != ServiceCall.LISTENER;
+            NodeEvents.blocked(nodeId, verb, kind.methods(), TimeUnit.NANOSECONDS.toMillis(lengthNs), isBeside);
         } catch (final OutOfMemoryError e) {
             // The slow call may have filled the heap. That does not stop a node, and the metrics still show the call.
         }
+    }
+
+    boolean hasApplyThread() {
+        return tellBusy == null;
     }
 
     /** Returns for how long the running call has blocked the node, 0 if the node is not blocked. */

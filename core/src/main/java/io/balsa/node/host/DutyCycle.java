@@ -70,6 +70,7 @@ public final class DutyCycle implements Agent {
         // Inputs
         int work = pace.takeInArrivals(isPending, replica.drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
+        work += replica.takeInApplied();
         replica.compareExceptions();
         work += peers.doWork(nowNs);
         work += rest.endOn(clients.submit(replica, nowNs, pace.wasIdle()), nowNs);

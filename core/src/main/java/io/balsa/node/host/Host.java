@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.ApplyThread;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
@@ -7,6 +8,7 @@ import io.balsa.client.StatusSource;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.log.segment.ParkUntil;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentAgent;
 import io.balsa.monitoring.Metric;
@@ -42,6 +44,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns what a node has once, whatever its groups: the data directory, sockets, rings, addresses, the sync and the only loop. The host opens
@@ -64,6 +67,7 @@ public final class Host implements AutoCloseable {
     private final SegmentAgent segmentAgent;
     private final LogSyncAgent syncAgent;
     private final IdleStrategy syncIdleStrategy;
+    private final @Nullable ApplyThread applyThread;
     private final ClientPort clientPort;
     private final Replica replica;
     private final DutyCycle dutyCycle;
@@ -90,6 +94,7 @@ public final class Host implements AutoCloseable {
             status = view.apply(published);
             stageTimes = StageRecorder.of(config, clock);
             arrivals = environment.arrivals();
+            applyThread = PartSettings.hasApplyThread(config, service) ? newApplyThread() : null;
 
             recovery = closing(NodeRecovery.open(environment, config));
             openState(service);
@@ -97,8 +102,7 @@ public final class Host implements AutoCloseable {
             addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
             segmentAgent = new SegmentAgent(recovery.log(), clock);
             syncAgent = new LogSyncAgent(recovery.log(), recovery.state(), config.syncPolicy(), clock, this::onSynced);
-            final long spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
-            syncIdleStrategy = new SpinningIdle(clock, spinNs, syncAgent.idleStrategy());
+            syncIdleStrategy = spinningBefore(syncAgent.idleStrategy());
 
             final RaftConfig raftConfig = PartSettings.raftConfig(config, environment);
             final LogOrigin origin = recovery.openOrigin(
@@ -116,14 +120,19 @@ public final class Host implements AutoCloseable {
             clientPort = openClientPort(parts, services, ingress);
             addresses.connect(transport, clientPort, parts.raft().status());
             replica = new Replica(parts, services, transport);
+            opened.push(replica::closeTurns);
+            parts.apply().wakeWith(arrivals::wakeUp);
             clientPort.guardSessions(replica.sessionOwners());
             parts.apply().users().useConnections(clientPort::userOf);
 
             final ClientTraffic clients =
                     new ClientTraffic(clientPort, ingress, config.getInt(NodeSetting.INGRESS_BATCH));
             final DiskWork disk = new DiskWork(config, clock, replica, syncAgent, diskAgent);
-            blockedCalls =
-                    new BlockedCalls(config.nodeId(), clock, parts.apply().runningCall(), clientPort::tellBusy);
+            blockedCalls = new BlockedCalls(
+                    config.nodeId(),
+                    clock,
+                    parts.apply().runningCall(),
+                    applyThread == null ? clientPort::tellBusy : null);
             dutyCycle = newDutyCycle(transport, clients, disk);
             metrics = newMetrics(parts, clients);
             closing(environment.openMonitoringPort(
@@ -136,14 +145,15 @@ public final class Host implements AutoCloseable {
 
     private DutyCycle newDutyCycle(final Transport peers, final ClientTraffic clients, final DiskWork disk) {
         final NanoClock clock = environment.clock();
-        final HostRest rest = new HostRest(
-                config,
-                clock.nanoTime(),
-                replica.rest(),
+        final List<ParkUntil> threads = new ArrayList<>(List.of(
                 syncAgent.idleStrategy(),
                 segmentAgent.idleStrategy(),
                 replica.parts().snapshots().idleStrategy(),
-                blockedCalls.idleStrategy());
+                blockedCalls.idleStrategy()));
+        if (applyThread != null) {
+            threads.add(applyThread.idleStrategy());
+        }
+        final HostRest rest = new HostRest(config, clock.nanoTime(), replica.rest(), threads.toArray(ParkUntil[]::new));
         return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replica);
     }
 
@@ -156,6 +166,17 @@ public final class Host implements AutoCloseable {
         }
     }
 
+    private ApplyThread newApplyThread() {
+        return new ApplyThread(
+                config.getInt(NodeSetting.APPLY_BATCH), config.getInt(NodeSetting.MAX_COMMAND_BYTES), arrivals::wakeUp);
+    }
+
+    /** Returns a strategy that spins for {@code idle.spin.us} before it parks. */
+    IdleStrategy spinningBefore(final ParkUntil park) {
+        final long spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
+        return new SpinningIdle(environment.clock(), spinNs, park);
+    }
+
     private HostServices newServices() {
         return new HostServices(
                 environment.clock(),
@@ -165,7 +186,8 @@ public final class Host implements AutoCloseable {
                 new SnapshotChannel(arrivals::wakeUp),
                 addresses,
                 networkCounters,
-                stageTimes);
+                stageTimes,
+                applyThread);
     }
 
     private Transport openTransport(final ReplicaParts parts) {
@@ -247,6 +269,11 @@ public final class Host implements AutoCloseable {
 
     public AddressExchange addresses() {
         return addresses;
+    }
+
+    /** Returns null if the state machine runs in the duty cycle. */
+    public @Nullable ApplyThread applyThread() {
+        return applyThread;
     }
 
     SegmentAgent segmentAgent() {

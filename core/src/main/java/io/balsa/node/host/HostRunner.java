@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.ApplyThread;
 import io.balsa.log.SyncPolicy;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
@@ -41,6 +42,7 @@ public final class HostRunner implements AutoCloseable {
     private final @Nullable AgentRunner segmentCycle;
     private final @Nullable AgentRunner snapshotCycle;
     private final @Nullable AgentRunner watchCycle;
+    private final @Nullable AgentRunner applyCycle;
     private final @Nullable InvokedAgents invokedAgents;
     private final Object closeLock = new Object();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -87,6 +89,10 @@ public final class HostRunner implements AutoCloseable {
                 : null;
         watchCycle = threaded
                 ? new AgentRunner(host.blockedCalls().idleStrategy(), this::onError, null, host.blockedCalls())
+                : null;
+        final ApplyThread apply = host.applyThread();
+        applyCycle = threaded && apply != null
+                ? new AgentRunner(host.spinningBefore(apply.idleStrategy()), this::onError, null, apply)
                 : null;
         invokedAgents = threaded ? null : new InvokedAgents(host, this::onError, this::onSnapshotError);
     }
@@ -178,6 +184,7 @@ public final class HostRunner implements AutoCloseable {
             depart();
         }
         HostThreads.stop(dutyCycle, NO_TIMEOUT);
+        HostThreads.stop(applyCycle, NO_TIMEOUT);
         HostThreads.stop(watchCycle, NO_TIMEOUT);
         HostThreads.stop(syncCycle, NO_TIMEOUT);
         HostThreads.stop(segmentCycle, NO_TIMEOUT);
@@ -203,6 +210,7 @@ public final class HostRunner implements AutoCloseable {
         start(syncCycle, "balsa-sync-");
         start(segmentCycle, "balsa-segment-");
         start(snapshotCycle, "balsa-snapshot-");
+        start(applyCycle, "balsa-apply-");
         start(watchCycle, "balsa-watch-");
         start(dutyCycle, "balsa-");
         if (invokedAgents != null) {

@@ -1,9 +1,12 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.ApplyThread;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The agents of a node without threads ({@link io.balsa.node.ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
@@ -16,6 +19,7 @@ public final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;
     private final AgentInvoker sync;
     private final AgentInvoker disk;
+    private final @Nullable AgentInvoker apply;
     private final Queue<Runnable> afterCycle = new ConcurrentLinkedQueue<>();
     /** Guarded by the lock of this object. */
     private boolean isInCycle;
@@ -24,12 +28,17 @@ public final class InvokedAgents implements AutoCloseable {
         consensus = new AgentInvoker(onError, null, host.dutyCycle());
         sync = new AgentInvoker(onError, null, host.syncAgent());
         disk = new AgentInvoker(onDiskError, null, host.diskAgent());
+        final ApplyThread applyThread = host.applyThread();
+        apply = applyThread == null ? null : new AgentInvoker(onError, null, applyThread);
     }
 
     void start() {
         consensus.start();
         sync.start();
         disk.start();
+        if (apply != null) {
+            apply.start();
+        }
     }
 
     /** Runs each agent once. Returns the amount of work done. */
@@ -46,7 +55,7 @@ public final class InvokedAgents implements AutoCloseable {
     private synchronized int cycle() {
         isInCycle = true;
         try {
-            return consensus.invoke() + sync.invoke() + disk.invoke();
+            return consensus.invoke() + invokeApply() + sync.invoke() + disk.invoke();
         } finally {
             isInCycle = false;
         }
@@ -62,6 +71,11 @@ public final class InvokedAgents implements AutoCloseable {
         } else {
             work.run();
         }
+    }
+
+    /** Does the work of the apply thread, if the node has one. Returns the amount of work. */
+    public int invokeApply() {
+        return apply == null ? 0 : apply.invoke();
     }
 
     /** Returns the agent for the duty cycle. */
@@ -83,6 +97,7 @@ public final class InvokedAgents implements AutoCloseable {
     @Override
     public synchronized void close() {
         consensus.close();
+        CloseHelper.close(apply);
         sync.close();
         disk.close();
     }

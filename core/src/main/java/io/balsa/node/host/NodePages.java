@@ -4,6 +4,7 @@ import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
@@ -64,9 +65,10 @@ public final class NodePages {
             return HttpPage.plain(UNAVAILABLE, "the node has stopped: reason=" + reason);
         }
         final long blockedNs = blocked.blockedNs();
-        return blockedNs > Math.max(HANGING_NS, longestElectionNs())
-                ? blockedPage(blockedNs)
-                : HttpPage.plain(OK, "ok");
+        final long hangingNs = blocked.hasApplyThread()
+                ? TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.APPLY_STALL_MS))
+                : HANGING_NS;
+        return blockedNs > Math.max(hangingNs, longestElectionNs()) ? blockedPage(blockedNs) : HttpPage.plain(OK, "ok");
     }
 
     private HttpPage blockedPage(final long blockedNs) {

@@ -28,6 +28,7 @@ final class AvailabilityCheck {
     /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
     private static final int MANY_ELECTIONS = 10;
 
+    private final long applyStallTicks;
     private final Raft raft;
     private final HandOver handOver;
     private final ClientRequests requests;
@@ -50,6 +51,7 @@ final class AvailabilityCheck {
         final IntPredicate isConnected = parts.features()::isConnected;
         this.requests = requests;
         raft = parts.raft();
+        applyStallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
         handOver = parts.handOver();
         apply = parts.apply();
         adminRequests = parts.adminRequests();
@@ -86,7 +88,9 @@ final class AvailabilityCheck {
             gracefulStop.tick(handOver);
         }
         stuckCommits.tick(handOver);
-        impairedLeader.tick(handOver, requests.isDiskFull(), apply.isAwaitingRestore());
+        // A state machine that hangs is treated like a full disk: the other nodes may well have the same problem.
+        final boolean takesNoWrites = requests.isDiskFull() || apply.lentTicks() > applyStallTicks;
+        impairedLeader.tick(handOver, takesNoWrites, apply.isAwaitingRestore());
         preferredLeader.tick(handOver);
         missingLeader.tick(raft);
         requests.refuseWrites(stuckCommits.isStuck());

@@ -100,7 +100,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
      * @throws ApplyException if this node must stop
      */
     void doWork() {
-        if (apply.isAwaitingRestore()) {
+        if (!apply.isAtHand()) {
             return;
         }
         if (question != null && question.firstIndex <= own.restoredIndex()) {

@@ -1,5 +1,6 @@
 package io.balsa.node.replica;
 
+import io.balsa.apply.ApplyThread;
 import io.balsa.client.EgressRing;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.replica.members.Addresses;
@@ -7,6 +8,7 @@ import io.balsa.node.snapshot.SnapshotChannel;
 import io.balsa.node.status.StageRecorder;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host lends to a replica. The host creates, runs and closes all of it.
@@ -14,6 +16,7 @@ import org.agrona.concurrent.NanoClock;
  * @param timeMs time of day of this machine, in milliseconds since 1970
  * @param replies takes the answers to clients
  * @param gatewayId identifies the requests that came through the host's client port
+ * @param applyThread null if the state machine runs in the duty cycle
  */
 public record HostServices(
         NanoClock clock,
@@ -23,4 +26,5 @@ public record HostServices(
         SnapshotChannel snapshots,
         Addresses addresses,
         NetworkCounters networkCounters,
-        StageRecorder stageTimes) {}
+        StageRecorder stageTimes,
+        @Nullable ApplyThread applyThread) {}

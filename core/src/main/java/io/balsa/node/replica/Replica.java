@@ -1,6 +1,8 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ApplyThread;
+import io.balsa.apply.ApplyTurns;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
 import io.balsa.consensus.Raft;
@@ -26,6 +28,7 @@ import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One Raft group on this node. A replica owns no thread, socket or ring. Its host calls the steps below, in this order, in each duty cycle.
@@ -58,6 +61,10 @@ public final class Replica {
     private final SpareFollowers spares;
     private final OutputRouter output;
     private final AvailabilityCheck availability;
+    /** Null if the state machine runs in the duty cycle. */
+    private final @Nullable ApplyTurns turns;
+    /** Whether a tick has found the state lent to the apply thread. */
+    private boolean isStateTickOwed;
 
     /** Connects recovered parts with the host's transport. */
     public Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
@@ -71,6 +78,8 @@ public final class Replica {
         stageTimes = host.stageTimes();
         features.connect(peers::version);
         apply.limitTime(host.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
+        final ApplyThread applyThread = host.applyThread();
+        turns = applyThread == null ? null : apply.runOn(applyThread);
 
         versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
         sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
@@ -110,8 +119,19 @@ public final class Replica {
     /** Returns whether another thread has work for this replica. */
     public boolean isPending() {
         return log.isPending()
+                || (turns != null && turns.isPending())
+                || apply.hasLateAnswers()
                 || parts.adminRequests().isPending()
                 || parts.snapshots().isPending();
+    }
+
+    /** Takes the state back from the apply thread if that thread has finished its turn. Returns the amount of work. */
+    public int takeInApplied() {
+        final int work = turns == null ? 0 : turns.takeBack();
+        if (isStateTickOwed) {
+            tickState();
+        }
+        return work;
     }
 
     /** Compares the exceptions of the state machine with those of the other members. */
@@ -161,9 +181,19 @@ public final class Replica {
                 .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
         parts.reports().tick();
         originSearch.tick();
-        versions.tick();
-        parts.states().tick();
+        tickState();
         parts.snapshots().tick();
+        if (turns != null) {
+            turns.tick();
+        }
+    }
+
+    private void tickState() {
+        isStateTickOwed = apply.isLent();
+        if (!isStateTickOwed) {
+            versions.tick();
+            parts.states().tick();
+        }
     }
 
     /**
@@ -186,9 +216,9 @@ public final class Replica {
      * than a tick, heartbeats would be late, and a leader would notice too late that its lease has ended.
      */
     public int apply() {
-        final int applied = apply.doWork();
+        final int applied = apply.sendLateAnswers() + (turns == null ? apply.doWork() : 0);
         stageTimes.reach(CommandStage.APPLIED, apply.appliedIndex());
-        return applied + parts.snapshots().doWork() + changes.doWork();
+        return applied + parts.snapshots().doWork() + changes.doWork() + (turns == null ? 0 : turns.lend());
     }
 
     /** Records that the host has sent the answers to all applied commands. */
@@ -209,6 +239,13 @@ public final class Replica {
         parts.status().onStopped();
         leadership.close();
         parts.adminRequests().close();
+    }
+
+    /** Releases what the apply thread has left. All threads of the host must have ended. */
+    public void closeTurns() {
+        if (turns != null) {
+            turns.close();
+        }
     }
 
     public ReplicaRest rest() {

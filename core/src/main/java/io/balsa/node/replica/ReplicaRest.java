@@ -37,7 +37,7 @@ public final class ReplicaRest {
         final long lastIndex = raft.lastIndex();
         return parts.apply().appliedIndex() == lastIndex
                 && raft.persistedIndex() == lastIndex
-                && !parts.apply().isAwaitingRestore()
+                && parts.apply().isAtHand()
                 && !parts.snapshots().isUnderWay()
                 && raft.leaderId() != 0
                 && raft.transferTargetId() == 0

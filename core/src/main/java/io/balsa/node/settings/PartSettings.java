@@ -15,6 +15,7 @@ import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
@@ -88,6 +89,17 @@ public final class PartSettings {
     public static boolean hasDiskThreads(final NodeConfig config) {
         return config.threadingMode() == ThreadingMode.SHARED
                 || config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC;
+    }
+
+    /** Returns whether the state machine runs beside the duty cycle. */
+    public static boolean hasApplyThread(final NodeConfig config, final StateMachine stateMachine) {
+        return !config.isOn(NodeSetting.WITNESS)
+                && switch (config.getInt(NodeSetting.APPLY_THREAD)) {
+                    case 0 -> false;
+                    case 1 -> true;
+                    default ->
+                        stateMachine instanceof DiskStateMachine && config.threadingMode() != ThreadingMode.INVOKER;
+                };
     }
 
     /** Returns when and how the node takes snapshots. */

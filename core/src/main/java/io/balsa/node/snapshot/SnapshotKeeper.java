@@ -16,6 +16,7 @@ import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.StateMemory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
@@ -47,7 +48,7 @@ final class SnapshotKeeper {
     enum Installation {
         /** The snapshot was installed, or it is not needed because the log is already newer. */
         DONE,
-        /** The previous snapshot is still being loaded, or the log waits for a sync; try again later. */
+        /** Another thread uses the state, or the log waits for a sync; try again later. */
         LATER,
         /**
          * The snapshot was not installed, for example because the disk has no space for an empty log or the file cannot be read now. A later
@@ -284,15 +285,17 @@ final class SnapshotKeeper {
                 && appliedIndex > newest
                 && !writer.isBusy()
                 && (state == null || state.isWritten())
-                // While the loader is busy, another thread is replacing the state.
-                && !loader.isBusy()
+                && apply.isAtHand()
                 // A snapshot would keep a wrong state beyond a restart, and pass it to other nodes.
                 && !apply.exceptions().isInDoubt();
     }
 
     private void take() {
         final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
-        final AppliedSnapshot taken = apply.beginSnapshot(isWitness ? head.withoutState() : head);
+        apply.beginSnapshot(isWitness ? head.withoutState() : head, this::onBegun);
+    }
+
+    private void onBegun(final @Nullable AppliedSnapshot taken) {
         if (taken == null) {
             isSupported = false;
             failedIndex = apply.appliedIndex();
@@ -372,7 +375,7 @@ final class SnapshotKeeper {
             // ended. Until then, the leader sends no entries.
             return Installation.DONE;
         }
-        if (loader.isBusy()) {
+        if (!apply.isAtHand()) {
             return Installation.LATER;
         }
         final long snapshotOrigin = origin.awaitedNumber();

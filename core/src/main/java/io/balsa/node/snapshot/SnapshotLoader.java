@@ -31,12 +31,7 @@ final class SnapshotLoader implements Agent {
         return "snapshot-loader";
     }
 
-    /** Returns whether a snapshot is being loaded, or is waiting to be loaded. */
-    boolean isBusy() {
-        return apply.isAwaitingRestore();
-    }
-
-    /** Passes a snapshot to the loader, which closes it later. The loader must not be {@link #isBusy busy}. */
+    /** Passes a snapshot to the loader, which closes it later. The state must be {@linkplain ApplyAgent#isAtHand at hand}. */
     void offer(final SnapshotReader snapshot) {
         apply.awaitRestore();
         offered.setRelease(snapshot);

@@ -204,6 +204,12 @@ public final class SimCluster {
         machines.forEach(SimMachine::configure);
     }
 
+    /** See {@link SimSettings#useApplyThreads}. */
+    public void useApplyThreads() {
+        settings.useApplyThreads();
+        machines.forEach(SimMachine::configure);
+    }
+
     /** Clients read in all modes. The clocks of the nodes differ almost as much as leases allow. Call this before {@link #addListeners}. */
     public void readInAllModes() {
         settings.readInAllModes();

@@ -25,6 +25,7 @@ import io.balsa.simulation.tcp.SimSockets;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.UnknownVersionException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +129,11 @@ public final class SimMachine implements RegisterMachine.Listener {
         return (long) (ns * slowness);
     }
 
+    /** Returns the time until another thread has done a piece of work. It is sometimes longer than a tick. */
+    long threadDelayNs() {
+        return slowed(random.exponential(50_000)) + (random.happens(0.02) ? random.exponential(5_000_000) : 0);
+    }
+
     /** Returns the duration of the next sync. */
     long syncNs() {
         return (long) (Math.max(slowness, syncSlowness) * (LEAST_SYNC_NS + random.exponential(AVERAGE_SYNC_NS)));
@@ -212,6 +218,13 @@ public final class SimMachine implements RegisterMachine.Listener {
     @Override
     public void beforeCommand() {
         commandTrouble.beforeCommand();
+    }
+
+    @Override
+    public @Nullable Executor lateExecutor() {
+        return cluster.settings().hasApplyThreads() && cluster.settings().service() == null && random.happens(0.5)
+                ? task -> cluster.scheduler().after(threadDelayNs(), task)
+                : null;
     }
 
     @Override

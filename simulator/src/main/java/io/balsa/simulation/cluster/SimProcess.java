@@ -45,6 +45,8 @@ final class SimProcess {
     private boolean stepPlanned;
     private boolean snapshotPlanned;
     private boolean tickPlanned;
+    private boolean turnPlanned;
+    private long applyBusyUntilNs;
     private boolean ended;
     private boolean paused;
     private boolean isClosing;
@@ -207,7 +209,27 @@ final class SimProcess {
             machine.measureLog(running);
             syncThread.wakeUp();
         }
+        planTurn(running);
         planTick(running);
+    }
+
+    /** A turn of the apply thread happens at one instant, after a delay in which the duty cycle continues. */
+    private void planTurn(final SteppedNode running) {
+        if (!turnPlanned && running.hasApplyTurn()) {
+            turnPlanned = true;
+            final long freeNs =
+                    Math.max(applyBusyUntilNs, machine.commandTrouble().blockedUntilNs());
+            scheduler.at(Math.max(scheduler.nowNs(), freeNs) + machine.threadDelayNs(), () -> takeTurn(running));
+        }
+    }
+
+    private void takeTurn(final SteppedNode running) {
+        turnPlanned = false;
+        if (ended || paused || isClosing) {
+            return;
+        }
+        running.doApplyWork();
+        applyBusyUntilNs = scheduler.nowNs() + machine.clock().takeSpent();
     }
 
     private void look(final SteppedNode running) {

@@ -54,6 +54,7 @@ public final class FaultPlan {
     private boolean hasIdleTimes;
     private boolean hasWitnesses;
     private boolean sparesFollowers;
+    private boolean hasApplyThreads;
     /** 0 for any number. */
     private int nodes;
 
@@ -118,6 +119,11 @@ public final class FaultPlan {
 
     FaultPlan withWitnesses() {
         hasWitnesses = true;
+        return this;
+    }
+
+    FaultPlan withApplyThreads() {
+        hasApplyThreads = true;
         return this;
     }
 
@@ -256,6 +262,7 @@ public final class FaultPlan {
         plan.hasIdleTimes = hasIdleTimes;
         plan.hasZones = hasZones;
         plan.hasWitnesses = hasWitnesses;
+        plan.hasApplyThreads = hasApplyThreads;
         plan.sparesFollowers = sparesFollowers;
         return plan.withCallers(callers).withReaders(readers);
     }
@@ -303,6 +310,16 @@ public final class FaultPlan {
     /** Returns whether leaders hold entries back from followers that no commit needs. Every plan does so with each seventh seed. */
     public boolean sparesFollowers(final long seed) {
         return sparesFollowers || seed % 7 == 4;
+    }
+
+    /** Returns whether state machines run beside the duty cycle. Every plan does so with each thirteenth seed. */
+    public boolean hasApplyThreads(final long seed) {
+        return hasApplyThreads || seed % 13 == 12;
+    }
+
+    /** Returns whether the only faults are stalls of apply threads, which must cause no election. */
+    public boolean onlyStalls() {
+        return hasApplyThreads && perSecond.keySet().stream().allMatch(aim -> aim.kind() == FaultKind.BLOCKED_COMMAND);
     }
 
     /** Returns whether there are no faults. */
@@ -408,6 +425,7 @@ public final class FaultPlan {
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
         final List<FaultPlan> plans = all().stream()
                 .filter(plan -> !plan.sparesFollowers
+                        && !plan.hasApplyThreads
                         && !plan.movesNodes
                         && !plan.hasZones
                         && !plan.hasWitnesses

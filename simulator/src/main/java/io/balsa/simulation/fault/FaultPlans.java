@@ -381,6 +381,25 @@ public final class FaultPlans {
                     .with(TRANSFER, 0.4)
                     .withMinorityLeftOut()
                     .withSpareFollowers(),
+            new FaultPlan("beside", 5)
+                    .with(BLOCKED_COMMAND, 0.8)
+                    .with(BLOCKED_COMMAND, LEADING, 0.3)
+                    .with(OUT_OF_MEMORY, 0.2)
+                    .with(CRASH, 0.3)
+                    .with(ISOLATE, 0.5)
+                    .with(ISOLATE, LEADING, 0.3)
+                    .with(MEMBERSHIP, 0.6)
+                    .with(TRANSFER, 0.4)
+                    .with(SNAPSHOT, 0.5)
+                    .withReadModes()
+                    .withReaders(2)
+                    .withApplyThreads(),
+            new FaultPlan("stalls", 6)
+                    .with(BLOCKED_COMMAND, 0.6)
+                    .with(BLOCKED_COMMAND, LEADING, 0.6)
+                    .withReaders(1)
+                    .withIdleTimes()
+                    .withApplyThreads(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

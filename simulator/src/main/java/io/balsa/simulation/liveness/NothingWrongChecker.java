@@ -22,9 +22,16 @@ public final class NothingWrongChecker {
     private final Events before;
     private final List<Membership> membersBefore;
     private final boolean hadLeader;
+    private final boolean hasStalls;
 
     /** Starts a time without faults. */
     public NothingWrongChecker(final SimCluster cluster) {
+        this(cluster, false);
+    }
+
+    /** @param hasStalls whether apply threads stall, so that clients may give up */
+    public NothingWrongChecker(final SimCluster cluster, final boolean hasStalls) {
+        this.hasStalls = hasStalls;
         this.cluster = cluster;
         before = look();
         membersBefore = members();
@@ -34,7 +41,8 @@ public final class NothingWrongChecker {
     private Events look() {
         // If clients evict each other's sessions, some never learn the result of a command. If queries are slow, some
         // give up before.
-        final boolean mayBeUnknown = cluster.settings().queryNs() > 0
+        final boolean mayBeUnknown = hasStalls
+                || cluster.settings().queryNs() > 0
                 || cluster.settings().maxSessions() < cluster.clients().size();
         return new Events(
                 cluster.checkers().electionSafety().newestTerm(),

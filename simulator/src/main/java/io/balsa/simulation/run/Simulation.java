@@ -56,6 +56,7 @@ final class Simulation {
     private final boolean leavesOutAMinority;
     private final boolean fillsDisks;
     private final boolean isQuiet;
+    private final boolean onlyStalls;
     private final boolean isUpgrade;
     private final @Nullable ZoneOperator zoneOperator;
     private final @Nullable WitnessOperator witnessOperator;
@@ -87,6 +88,9 @@ final class Simulation {
         cluster.addCallers(plan.callers());
         if (plan.sparesFollowers(seed)) {
             cluster.spareFollowers();
+        }
+        if (plan.hasApplyThreads(seed)) {
+            cluster.useApplyThreads();
         }
         if (plan.isQuiet()) {
             cluster.drawSlowness();
@@ -132,6 +136,7 @@ final class Simulation {
         injector = new FaultInjector(cluster);
         injector.plan(faults);
         isQuiet = plan.isQuiet();
+        onlyStalls = plan.onlyStalls();
         stormNs = plan.stormNs();
         leavesOutAMinority = plan.leavesOutAMinority();
         fillsDisks = plan.fillsDisks();
@@ -169,9 +174,9 @@ final class Simulation {
     }
 
     private void runStorm(final BoundedMemoryChecker memory) {
-        if (isQuiet) {
+        if (isQuiet || onlyStalls) {
             settle();
-            final NothingWrongChecker nothingWrong = new NothingWrongChecker(cluster);
+            final NothingWrongChecker nothingWrong = new NothingWrongChecker(cluster, onlyStalls);
             cluster.scheduler().runUntil(stormNs);
             nothingWrong.check();
         }

@@ -33,6 +33,10 @@ public final class CommandTrouble {
         blockedUntilNs = untilNs;
     }
 
+    public long blockedUntilNs() {
+        return blockedUntilNs;
+    }
+
     /** The next command throws {@link NoMemory}. */
     public void exhaustMemory() {
         isMemoryExhausted = true;

@@ -10,9 +10,11 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.util.concurrent.Executor;
 import java.util.function.LongToIntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state machine with a few registers, and a hash over all commands since the start. So if two machines ever differ, their hashes differ
@@ -33,6 +35,11 @@ public final class RegisterMachine implements StateMachine {
 
         /** A query is being executed. */
         default void onQuery() {}
+
+        /** Returns the executor for the answer to this query, or null to answer at once. */
+        default @Nullable Executor lateExecutor() {
+            return null;
+        }
     }
 
     private final int commandVersion;
@@ -121,8 +128,13 @@ public final class RegisterMachine implements StateMachine {
     public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
         listener.onQuery();
         final int register = query.getInt(offset, ByteOrder.LITTLE_ENDIAN);
-        response.buffer().putLong(0, flushed[register], ByteOrder.LITTLE_ENDIAN);
-        response.length(Long.BYTES);
+        final long value = flushed[register];
+        final Executor executor = listener.lateExecutor();
+        if (executor == null) {
+            answer(response, Long.BYTES, value);
+        } else {
+            response.later(executor, late -> answer(late, Long.BYTES, value));
+        }
     }
 
     @Override

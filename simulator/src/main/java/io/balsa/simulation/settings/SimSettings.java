@@ -101,6 +101,7 @@ public final class SimSettings {
 
     private boolean hasListeners;
     private boolean hasSleep;
+    private boolean hasApplyThreads;
     private boolean hasReadModes;
     private boolean hasExceptions;
     private @Nullable Priorities priorities;
@@ -346,6 +347,15 @@ public final class SimSettings {
         sparesFollowers = true;
     }
 
+    /** State machines run beside the duty cycle, and answer some queries later. */
+    public void useApplyThreads() {
+        hasApplyThreads = true;
+    }
+
+    public boolean hasApplyThreads() {
+        return hasApplyThreads;
+    }
+
     public void useZones() {
         hasZones = true;
     }
@@ -486,6 +496,7 @@ public final class SimSettings {
                 .set(NodeSetting.UNCOMMITTED_MAX, Math.min(load.mostUncommitted(), random.between(32, 256)))
                 .set(NodeSetting.EAGER_COMMIT, sparesFollowers ? 0 : random.between(0, 1))
                 .set(NodeSetting.APPEND_SPARE_MS, sparesFollowers ? NodeSetting.APPEND_SPARE_MS.defaultValue() : 0)
+                .set(NodeSetting.APPLY_THREAD, hasApplyThreads ? 1 : 0)
                 .set(NodeSetting.APPLY_BEFORE_PERSIST, random.between(0, 1))
                 .set(NodeSetting.APPLY_BATCH, random.between(1, random.between(1, 64)))
                 .set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)

@@ -1,6 +1,7 @@
 package io.balsa.node.replica.leadership;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
@@ -138,13 +139,15 @@ public final class LeadershipNotice {
         }
 
         private void call(final Runnable method) {
-            apply.runningCall().begin(ServiceCall.LISTENER);
+            // During a turn, the mark belongs to the apply thread.
+            final RunningCall mark = apply.isLent() ? new RunningCall() : apply.runningCall();
+            mark.begin(ServiceCall.LISTENER);
             try {
                 method.run();
             } catch (final Throwable e) {
                 LOGGER.log(Level.ERROR, "a leadership listener threw an exception", e);
             } finally {
-                apply.runningCall().end();
+                mark.end();
             }
         }
     }

@@ -110,6 +110,9 @@ public final class ClientRequests implements IngressHandler {
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
     public int startCycle() {
+        if (apply.isLent()) {
+            return 0;
+        }
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
             // A timer is due, but the log has no room for its time entry. Mark the disk as full, as for a rejected
@@ -134,7 +137,7 @@ public final class ClientRequests implements IngressHandler {
             final int offset,
             final int length) {
         // A new leader may not have applied the client's login yet.
-        final boolean isCurrent = raft.isLeader() && !apply.isAwaitingRestore() && apply.appliedTerm() == raft.term();
+        final boolean isCurrent = raft.isLeader() && apply.isAtHand() && apply.appliedTerm() == raft.term();
         final Denial denial = isCurrent ? apply.rights().screen(sessionId, buffer, offset, length) : null;
         return denial == null
                 ? take(connectionId, sessionId, sequence, buffer, offset, length)
@@ -276,6 +279,9 @@ public final class ClientRequests implements IngressHandler {
         if (whyNoReads != null) {
             return refuseRead(connectionId, correlationId);
         }
+        if (apply.isLent()) {
+            return false;
+        }
         if (proof.covers(maxAgeNs)) {
             return apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
@@ -336,6 +342,9 @@ public final class ClientRequests implements IngressHandler {
         if (closing) {
             return refuse(connectionId, correlationId);
         }
+        if (raft.isLeader() && apply.isLent()) {
+            return false;
+        }
         changes.add(connectionId, correlationId, operation, targetId, credentials);
         return true;
     }
@@ -384,9 +393,12 @@ public final class ClientRequests implements IngressHandler {
         return diskFull && !log.canTake(missedBytes);
     }
 
-    /** Returns whether a request stays in the ring, because the log knows only after a sync whether it has room. */
+    /** Returns whether a request stays in the ring: the apply thread is busy, or the log knows only after a sync whether it has room. */
     private boolean mustWait(final int payloadLength) {
-        return !closing && raft.isLeader() && log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes()));
+        return !closing
+                && raft.isLeader()
+                && (apply.isBackPressured()
+                        || log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes())));
     }
 
     private boolean isRefused(final int payloadLength) {

@@ -59,13 +59,16 @@ public final class SessionOwners implements SessionGuard {
      */
     @Override
     public boolean canOpenOwned() {
-        return !users.areKnown() || (!apply.isAwaitingRestore() && (users.areActive() || versions.isSettled()));
+        return !users.areKnown() || (apply.tryKeepAtHand() && (users.areActive() || versions.isSettled()));
     }
 
     @Override
     public Decision mayUse(final long sessionId, final String user) {
         if (!users.areKnown()) {
             return Decision.YES;
+        }
+        if (!apply.tryKeepAtHand() && apply.isLent()) {
+            return Decision.LATER;
         }
         if (!apply.isAwaitingRestore() && sessionId <= apply.appliedIndex()) {
             return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
