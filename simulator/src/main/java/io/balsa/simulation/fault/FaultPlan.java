@@ -314,7 +314,7 @@ public final class FaultPlan {
 
     /** Returns whether state machines run beside the duty cycle. Every plan does so with each thirteenth seed. */
     public boolean hasApplyThreads(final long seed) {
-        return hasApplyThreads || seed % 13 == 12;
+        return hasApplyThreads || seed % 13 == 11;
     }
 
     /** Returns whether the only faults are stalls of apply threads, which must cause no election. */
