@@ -287,6 +287,7 @@
             <include>io/balsa/kv/KvDelete.java</include>
             <include>io/balsa/kv/KvEntry.java</include>
             <include>io/balsa/kv/KvException.java</include>
+            <include>io/balsa/kv/KvGateways.java</include>
             <include>io/balsa/kv/KvLease.java</include>
             <include>io/balsa/kv/KvLock.java</include>
             <include>io/balsa/kv/KvOperation.java</include>

@@ -14,7 +14,6 @@ import io.balsa.typed.TypedStateMachine;
 import io.balsa.typed.codecs.JacksonCodec;
 import java.util.List;
 import java.util.TreeMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Jobs that wait for their time, and jobs that are due. When a job is removed, the client that added it gets the job as an event. */
 public final class Jobs
@@ -88,8 +87,7 @@ public final class Jobs
             throw new CommandRejectedException("no such job: " + id);
         }
         timers.cancel(id);
-        final UnsafeBuffer event = new UnsafeBuffer(EVENT.encode(removed));
-        events.send(removed.sessionId(), event, 0, event.capacity());
+        events.send(removed.sessionId(), EVENT.encode(removed));
         return List.of(removed);
     }
 

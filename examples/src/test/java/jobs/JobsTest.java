@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
-import io.balsa.client.EventHandler;
 import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
+import io.balsa.typed.TypedEventHandler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class JobsTest implements EventHandler {
+class JobsTest implements TypedEventHandler<Jobs.Job> {
     /** Names of the jobs that were started. A job can be repeated if it fails or if another node becomes leader. */
     private final Set<String> done = ConcurrentHashMap.newKeySet();
     /** Names of the jobs whose events the client has received, and reports about lost events. */
@@ -94,10 +94,13 @@ class JobsTest implements EventHandler {
     }
 
     @Override
-    public void onEvent(final long number, final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        events.add(Jobs.EVENT.decode(bytes).name());
+    public Codec<Jobs.Job> eventCodec() {
+        return Jobs.EVENT;
+    }
+
+    @Override
+    public void onEvent(final long number, final Jobs.Job job) {
+        events.add(job.name());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
@@ -8,6 +10,7 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLockKeys;
+import io.balsa.kv.protocol.KvLogin;
 import io.balsa.kv.protocol.KvProbe;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
@@ -125,12 +128,22 @@ public final class KvClient implements AutoCloseable {
         return write(request(KvRequestLayout.PUT, 0, key, value));
     }
 
+    /** Like {@link #put(byte[], byte[])}, with text as UTF-8. */
+    public KvWrite put(final String key, final String value) {
+        return put(key.getBytes(UTF_8), value.getBytes(UTF_8));
+    }
+
     /**
      * Removes a key, regardless of its value. Do not use this method to release a lock, because another client may hold the lock by now.
      * Use {@link #compareAndDelete(byte[], byte[])} instead.
      */
     public KvWrite delete(final byte[] key) {
         return write(request(KvRequestLayout.DELETE, 0, key, NONE));
+    }
+
+    /** Like {@link #delete(byte[])}, with text as UTF-8. */
+    public KvWrite delete(final String key) {
+        return delete(key.getBytes(UTF_8));
     }
 
     /**
@@ -182,6 +195,11 @@ public final class KvClient implements AutoCloseable {
      */
     public KvWrite compareAndSet(final byte[] key, final long expectedVersion, final byte[] value) {
         return write(request(KvRequestLayout.COMPARE_VERSION, expectedVersion, key, value));
+    }
+
+    /** Like {@link #get(byte[])}, with text as UTF-8; see {@link KvEntry#valueText}. */
+    public @Nullable KvEntry get(final String key) {
+        return get(key.getBytes(UTF_8));
     }
 
     /**
@@ -459,6 +477,16 @@ public final class KvClient implements AutoCloseable {
                 mode,
                 connection,
                 withoutLogin);
+    }
+
+    /**
+     * Logs a user in, and returns a token for {@link ClientConfig.Builder#credentials}. A client needs the token of a user with the role
+     * {@code root} to administer the cluster.
+     *
+     * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
+     */
+    public byte[] credentials(final String name, final String password) {
+        return KvLogin.token(withoutLogin.commands, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password);
     }
 
     /** Returns an object to read and change users and roles. */

@@ -11,7 +11,14 @@ import java.util.ServiceLoader;
 import org.agrona.CloseHelper;
 
 /**
- * The gateways that are enabled in the settings of a node.
+ * The gateways that are enabled in the settings of a node. A program that embeds the store starts them like this:
+ *
+ * <pre>{@code
+ * KvGateways gateways = KvGateways.of(settings);
+ * KvStateMachine store = new KvStateMachine();
+ * RaftNode node = RaftNode.launch(NodeConfig.fromProperties(settings), store);
+ * gateways.start(node, store);
+ * }</pre>
  *
  * <p>Threading: one thread at a time.
  */
@@ -20,6 +27,8 @@ public final class KvGateways implements AutoCloseable {
 
     private final Map<KvGateway, Properties> settings = new LinkedHashMap<>();
     private final List<AutoCloseable> running = new ArrayList<>();
+
+    private KvGateways() {}
 
     /**
      * Finds the gateways. Removes their settings from the node's settings, and adds the node settings that they need.
@@ -68,6 +77,7 @@ public final class KvGateways implements AutoCloseable {
         settings.forEach((gateway, own) -> running.add(gateway.start(node, store, own)));
     }
 
+    /** Closes the gateways. Call this before you close the node. */
     @Override
     public void close() {
         CloseHelper.quietCloseAll(running);

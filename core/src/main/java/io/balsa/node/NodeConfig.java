@@ -476,7 +476,10 @@ public final class NodeConfig {
                     return setting;
                 }
             }
-            throw new IllegalArgumentException("unknown setting: " + key + KeyHint.of(key, keys()));
+            final String hint = key.startsWith("etcd.")
+                    ? "; it belongs to a gateway, so pass the settings to KvGateways.of first"
+                    : KeyHint.of(key, keys());
+            throw new IllegalArgumentException("unknown setting: " + key + hint);
         }
     }
 }

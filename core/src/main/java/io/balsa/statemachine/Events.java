@@ -1,6 +1,7 @@
 package io.balsa.statemachine;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends messages from the state machine to clients. The events of a session are numbered from 1, and its client receives them in this order.
@@ -31,4 +32,9 @@ public interface Events {
      * @throws IndexOutOfBoundsException if the event is not inside its buffer
      */
     long send(long sessionId, DirectBuffer buffer, int offset, int length);
+
+    /** Sends a whole array as an event, for example the result of a codec. */
+    default long send(final long sessionId, final byte[] event) {
+        return send(sessionId, new UnsafeBuffer(event), 0, event.length);
+    }
 }

@@ -47,6 +47,15 @@ class KvUsersTest {
     }
 
     @Test
+    void shouldTakeTextAsUtf8() {
+        final KvClient ann = withoutUser.login("ann", "secret");
+        ann.put("app/ä", "ö");
+        assertThat(ann.get("app/ä").value()).containsExactly(0xC3, 0xB6);
+        ann.delete("app/ä");
+        assertThat(ann.get("app/ä")).isNull();
+    }
+
+    @Test
     void shouldAllowOnlyWhatTheRolesOfAUserPermit() {
         final KvClient ann = withoutUser.login("ann", "secret");
         ann.put(bytes("app/1"), VALUE);
@@ -162,7 +171,7 @@ class KvUsersTest {
     @Test
     void shouldAllowOnlyRootToAdministerTheCluster() {
         final byte[] ann = KvLogin.token(this::command, this::query, "ann", "secret");
-        final byte[] admin = KvLogin.token(this::command, this::query, "admin", "strong");
+        final byte[] admin = withoutUser.credentials("admin", "strong");
 
         kv.machine.checkAdministrator(admin);
         assertThatThrownBy(() -> kv.machine.checkAdministrator(new byte[0]))

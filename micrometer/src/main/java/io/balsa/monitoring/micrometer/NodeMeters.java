@@ -7,11 +7,14 @@ import io.balsa.node.RaftNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +32,16 @@ import org.jspecify.annotations.Nullable;
  * {@code balsa.commit} has the count and the sum. Each gauge {@code balsa.commit.histogram} has the cumulative count of one bucket. Its tag
  * {@code le} contains the upper limit of the bucket in seconds.
  *
- * <p>Threading: any thread. Ownership: the registry refers to the node until its meters are removed.
+ * <p>Threading: any thread. Ownership: the registry refers to the node until {@link #close}, or until a node with the same id is bound to
+ * the registry. So a node that is started again replaces the meters of its predecessor.
  */
-public final class NodeMeters implements MeterBinder {
+public final class NodeMeters implements MeterBinder, AutoCloseable {
     private static final String TOTAL = "_total";
     private static final List<String> UNITS = List.of("seconds", "bytes");
 
     private final Tags tags;
     private final List<Metric> metrics;
+    private final List<Runnable> removals = new ArrayList<>();
 
     /** Creates the meters of a node. Call {@link #bindTo} to add them to a registry. */
     public NodeMeters(final RaftNode node) {
@@ -45,45 +50,70 @@ public final class NodeMeters implements MeterBinder {
     }
 
     @Override
-    public void bindTo(final MeterRegistry registry) {
+    public synchronized void bindTo(final MeterRegistry registry) {
         for (final Metric metric : metrics) {
             final String unit = unitOf(metric.name());
             if (metric instanceof Metric.Counter counter) {
-                FunctionCounter.builder(
-                                nameOf(metric), counter, each -> each.value().getAsDouble())
-                        .description(metric.help())
-                        .baseUnit(unit)
-                        .tags(tags)
-                        .register(registry);
+                replace(
+                        registry,
+                        FunctionCounter.builder(nameOf(metric), counter, each -> each.value()
+                                        .getAsDouble())
+                                .description(metric.help())
+                                .baseUnit(unit)
+                                .tags(tags)::register);
             } else if (metric instanceof Metric.Gauge gauge) {
-                Gauge.builder(nameOf(metric), gauge.value()::getAsDouble)
-                        .description(metric.help())
-                        .baseUnit(unit)
-                        .tags(tags)
-                        .register(registry);
+                replace(
+                        registry,
+                        Gauge.builder(nameOf(metric), gauge.value()::getAsDouble)
+                                .description(metric.help())
+                                .baseUnit(unit)
+                                .tags(tags)::register);
             } else if (metric instanceof Metric.Times times) {
                 bind(registry, times);
             }
         }
     }
 
+    /** Removes the meters from all registries, except those that a later node has replaced. */
+    @Override
+    public synchronized void close() {
+        removals.forEach(Runnable::run);
+        removals.clear();
+    }
+
+    /** If a registry has a meter with the same name and tags, it returns that meter and ignores the new one. */
+    @SuppressWarnings("ReferenceEquality") // A meter equals its replacement.
+    private void replace(final MeterRegistry registry, final Function<MeterRegistry, Meter> register) {
+        registry.remove(register.apply(registry));
+        final Meter meter = register.apply(registry);
+        removals.add(() -> {
+            if (registry.getMeters().stream().anyMatch(each -> each == meter)) {
+                registry.remove(meter);
+            }
+        });
+    }
+
     private void bind(final MeterRegistry registry, final Metric.Times times) {
         final TimeHistogram histogram = times.histogram();
-        FunctionTimer.builder(
-                        nameOf(times),
-                        histogram,
-                        each -> each.read().count(),
-                        each -> each.read().sumNs(),
-                        TimeUnit.NANOSECONDS)
-                .description(times.help())
-                .tags(tags)
-                .register(registry);
+        replace(
+                registry,
+                FunctionTimer.builder(
+                                nameOf(times),
+                                histogram,
+                                each -> each.read().count(),
+                                each -> each.read().sumNs(),
+                                TimeUnit.NANOSECONDS)
+                        .description(times.help())
+                        .tags(tags)::register);
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             final int last = bucket;
-            Gauge.builder(nameOf(times) + ".histogram", () -> histogram.read().countUpTo(last))
-                    .description(times.help())
-                    .tags(tags.and("le", TimeDistribution.limitSeconds(bucket)))
-                    .register(registry);
+            replace(
+                    registry,
+                    Gauge.builder(
+                                    nameOf(times) + ".histogram",
+                                    () -> histogram.read().countUpTo(last))
+                            .description(times.help())
+                            .tags(tags.and("le", TimeDistribution.limitSeconds(bucket)))::register);
         }
     }
 

@@ -17,21 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeMetersTest {
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
     @TempDir
     private Path directory;
 
     @Test
     void shouldHaveTheOriginalNamesInPrometheus() {
-        final List<Integer> ports = FreePorts.find(12_000, 2);
-        final NodeConfig config = NodeConfig.builder()
-                .clusterId(7)
-                .nodeId(1)
-                .members(new Member(1, "127.0.0.1", ports.get(0), ports.get(1)))
-                .dataDirectory(directory)
-                .threadingMode(ThreadingMode.INVOKER)
-                .build();
-        final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        try (RaftNode node = RaftNode.launch(config, new KvStateMachine())) {
+        try (RaftNode node = RaftNode.launch(config(), new KvStateMachine())) {
             new NodeMeters(node).bindTo(registry);
 
             final String text = registry.scrape();
@@ -44,5 +37,37 @@ class NodeMetersTest {
                     .contains("\nbalsa_commit_histogram{le=\"0.005\",node_id=\"1\"} 0")
                     .contains("\nbalsa_commit_histogram{le=\"+Inf\",node_id=\"1\"} 0");
         }
+    }
+
+    @Test
+    void shouldShowARestartedNodeUntilItsOwnMetersAreClosed() {
+        final NodeConfig config = config();
+        final NodeMeters old;
+        try (RaftNode node = RaftNode.launch(config, new KvStateMachine())) {
+            old = new NodeMeters(node);
+            old.bindTo(registry);
+        }
+        try (RaftNode node = RaftNode.launch(config, new KvStateMachine());
+                NodeMeters meters = new NodeMeters(node)) {
+            meters.bindTo(registry);
+            old.close();
+            while (node.status().leaderId() != 1) {
+                node.doWork();
+            }
+
+            assertThat(registry.scrape()).contains("balsa_is_leader{node_id=\"1\"} 1");
+        }
+        assertThat(registry.getMeters()).isEmpty();
+    }
+
+    private NodeConfig config() {
+        final List<Integer> ports = FreePorts.find(12_000, 2);
+        return NodeConfig.builder()
+                .clusterId(7)
+                .nodeId(1)
+                .members(new Member(1, "127.0.0.1", ports.get(0), ports.get(1)))
+                .dataDirectory(directory)
+                .threadingMode(ThreadingMode.INVOKER)
+                .build();
     }
 }
