@@ -360,11 +360,15 @@ public final class ApplyAgent implements Agent {
                     + head.index() + ", term=" + head.term() + ", appliedIndex=" + appliedIndex.getPlain()
                     + ", appliedTerm=" + appliedTerm);
         }
-        final StateSnapshot state = calls.beginSnapshot();
+        final StateSnapshot state = calls.beginSnapshot(
+                diskState == null
+                        ? stateMachine::beginSnapshot
+                        : () -> Objects.requireNonNull(diskState).beginSnapshot(head));
         return state == null
                 ? null
                 : new AppliedSnapshot(
-                        head.with(sessions.maxResponseBytes(), version.inForce()),
+                        (diskState == null ? head : head.withFiles())
+                                .with(sessions.maxResponseBytes(), version.inForce()),
                         clock.image(),
                         SessionImage.of(sessions, events),
                         state);
@@ -405,6 +409,7 @@ public final class ApplyAgent implements Agent {
             if (WitnessMachine.needsState(stateMachine, head)) {
                 version.restore(head.commandVersion());
                 sessionCalls.onRestored();
+                snapshot.skipFileList();
                 SessionImage.load(snapshot, sessions, events, clock);
                 eventSender.onRestored();
                 sessions.limitResponses(head.maxResponseBytes());
@@ -427,6 +432,15 @@ public final class ApplyAgent implements Agent {
 
     private void loadState(final SnapshotReader snapshot) throws IOException {
         if (diskState != null && diskState.isKept()) {
+            return;
+        }
+        if (snapshot.head().hasFiles()) {
+            if (diskState == null) {
+                throw new IllegalStateException(
+                        "the snapshot contains the files of a state on disk, so only a DiskStateMachine can load it");
+            }
+            diskState.load(snapshot, awaitingRestore);
+            hashes.onLoading(diskState.lengthBytes());
             return;
         }
         hashes.onLoading(snapshot.remaining());

@@ -173,10 +173,11 @@ final class ArchiveFolder implements AutoCloseable {
     /** Copies a snapshot of the node into this folder. The snapshot must be newer than all intact snapshots in the folder. */
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
-        if (freeBytes < snapshot.length()) {
+        final long length = SnapshotCopy.lengthOfCopy(disk, snapshot);
+        if (freeBytes < length) {
             // Do not start a copy that cannot fit: it would use up the space that is needed for new entries, and for
             // other nodes' archives.
-            throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
+            throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + length
                     + ", free bytes=" + freeBytes + "; make room on that disk, or lower archive.bytes");
         }
         final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());

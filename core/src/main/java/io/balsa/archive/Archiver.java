@@ -5,6 +5,7 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.segment.CommittedFrames;
+import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
@@ -36,6 +37,8 @@ public final class Archiver implements AutoCloseable {
 
     private @Nullable OpenArchive open;
     private boolean isOwn;
+    private long measuredIndex;
+    private long measuredLength;
     private long nextSurveyNs;
     private long nextSnapshotNs;
     private long nextCopyNs;
@@ -127,10 +130,24 @@ public final class Archiver implements AutoCloseable {
             if (tryAdd(archive, snapshot) && isGap) {
                 node.onGap(lastIndex + 1, index);
             }
-        } else if (folder.bytesAfterBase() < Math.max(config.bytesPerBase(), snapshot.length())) {
+        } else if (folder.bytesAfterBase() < Math.max(config.bytesPerBase(), lengthOf(snapshot))) {
             snapshotFailure = null;
         } else if (index <= lastIndex) {
             tryAdd(archive, snapshot);
+        }
+    }
+
+    /** Returns the length of a snapshot with its files. Reads the list of files once. */
+    private long lengthOf(final SnapshotFile snapshot) {
+        try {
+            if (measuredIndex != snapshot.head().index()) {
+                measuredLength = SnapshotCopy.lengthOfCopy(disk, snapshot);
+                measuredIndex = snapshot.head().index();
+            }
+            return measuredLength;
+        } catch (final StorageException e) {
+            // The node may have deleted the snapshot. If it is damaged, the attempt to copy it reports that.
+            return 0;
         }
     }
 

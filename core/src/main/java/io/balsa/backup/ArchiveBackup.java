@@ -159,7 +159,7 @@ public final class ArchiveBackup {
 
     private LogReplay load(final ArchiveSpan.Base base, final StateMachine stateMachine) {
         final Path snapshot = base.snapshot();
-        return snapshot == null ? new LogReplay(stateMachine) : LogReplay.of(disk, snapshot, stateMachine);
+        return snapshot == null ? new LogReplay(disk, stateMachine) : LogReplay.of(disk, snapshot, stateMachine);
     }
 
     private Part find(final String wanted, final Predicate<ArchiveSpan> hasIt) {

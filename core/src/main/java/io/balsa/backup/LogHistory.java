@@ -29,7 +29,7 @@ public final class LogHistory {
      */
     public static long replay(
             final Disk disk, final Path directory, final StateMachine stateMachine, final LongConsumer progress) {
-        try (LogReplay replay = new LogReplay(stateMachine)) {
+        try (LogReplay replay = new LogReplay(disk, stateMachine)) {
             final RemainingNode node = RemainingNode.read(disk, directory, progress);
             if (node.firstIndex() > 1) {
                 try (SnapshotReader reader =

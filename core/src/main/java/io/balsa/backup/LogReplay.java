@@ -4,17 +4,23 @@ import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
+import io.balsa.apply.disk.DiskState;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
+import io.balsa.disk.StorageIdentity;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
 import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
+import java.util.UUID;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +35,12 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     private final NextEntry entry = new NextEntry();
     private final SessionTable sessions = new SessionTable(0);
     private final ApplyAgent apply;
+    private final Disk disk;
+    private @Nullable Path workFolder;
     private long timeIndex;
 
-    LogReplay(final StateMachine stateMachine) {
+    LogReplay(final Disk disk, final StateMachine stateMachine) {
+        this.disk = disk;
         apply = new ApplyAgent(
                 entry,
                 stateMachine,
@@ -43,11 +52,28 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 0,
                 1,
                 (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
+        if (stateMachine instanceof DiskStateMachine machine) {
+            workFolder = Path.of(System.getProperty("java.io.tmpdir"), "balsa-replay-" + UUID.randomUUID());
+            try {
+                // A restored node replays none of these records, so they need not name a real node.
+                apply.keepOnDisk(
+                        new DiskState(machine, disk, workFolder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
+            } catch (final RuntimeException e) {
+                close();
+                throw e;
+            }
+        }
+    }
+
+    /** Returns the temporary data directory of a state machine on disk, or null for one in memory. */
+    @Nullable
+    Path workFolder() {
+        return workFolder;
     }
 
     /** Creates a replay that begins with the state in a snapshot. Closes the state machine if the snapshot cannot be loaded. */
     static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
-        final LogReplay replay = new LogReplay(stateMachine);
+        final LogReplay replay = new LogReplay(disk, stateMachine);
         try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
             replay.restore(reader);
             return replay;
@@ -113,7 +139,11 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
 
     @Override
     public void close() {
-        apply.onClose();
+        CloseHelper.closeAll(apply::onClose, () -> {
+            if (workFolder != null) {
+                Folders.delete(disk, workFolder);
+            }
+        });
     }
 
     /** A cursor that passes one entry at a time to the {@code ApplyAgent}. */

@@ -129,7 +129,7 @@ public final class OfflineBackup {
     }
 
     /**
-     * Restores a state in memory.
+     * Restores a state.
      *
      * @param stateMachines creates empty state machines. This method may create several. The returned state keeps one and closes it later;
      *     this method closes the others
@@ -170,7 +170,7 @@ public final class OfflineBackup {
             throw new IllegalArgumentException("this state is no longer available: the log begins with index "
                     + log.firstIndex() + "; use a later index or time, the archive, or an older backup");
         }
-        return new LogReplay(stateMachines.get());
+        return new LogReplay(disk, stateMachines.get());
     }
 
     private void apply(final LogReplay replay, final long lastIndex, final long lastMs) {

@@ -3,6 +3,7 @@ package io.balsa.backup;
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.node.NodeRestore;
@@ -21,7 +22,9 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * A state in memory that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
+ * A state that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
+ *
+ * <p>A {@link io.balsa.statemachine.DiskStateMachine} works in a folder in {@code java.io.tmpdir}, which must have room for the state.
  *
  * <p>Threading: one owner, which must close this object. Closing it also closes the state machine.
  */
@@ -106,24 +109,29 @@ public final class ReplayedState implements AutoCloseable {
             throw new StorageException("an unfinished backup already exists: folder=" + folder
                     + "; delete it unless another command is still writing it, or choose another name");
         }
+        final Path workFolder = replay.workFolder();
         try {
+            if (workFolder != null) {
+                return SnapshotCopy.copy(disk, writeIn(workFolder).path(), to, progress);
+            }
             try {
-                final SnapshotFile written = write(
-                        SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG));
+                final SnapshotFile written = writeIn(folder);
                 SnapshotCopy.verify(disk, written.path(), progress);
                 SnapshotCopy.requireFree(disk, to);
                 disk.rename(written.path(), to);
                 disk.syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
                 return new SnapshotFile(to, written.head(), written.length());
             } finally {
-                delete(folder);
+                Folders.delete(disk, folder);
             }
         } catch (final IOException e) {
             throw StorageException.of("backup cannot be written", to, e);
         }
     }
 
-    private SnapshotFile write(final SnapshotStore store) throws IOException {
+    private SnapshotFile writeIn(final Path folder) throws IOException {
+        final SnapshotStore store =
+                SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
         // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
         final AppliedSnapshot state = replay.beginSnapshot(
                 store.nextHead(replay.appliedIndex(), replay.appliedTerm(), Membership.ofVoters(writer.nodeId())));
@@ -142,17 +150,6 @@ public final class ReplayedState implements AutoCloseable {
             throw new IOException("the state could not be written: cause=" + result.error(), result.error());
         }
         return result.file();
-    }
-
-    private void delete(final Path folder) throws IOException {
-        if (disk.isDirectory(folder)) {
-            for (final Path file : disk.list(folder)) {
-                delete(file);
-            }
-        }
-        if (disk.exists(folder)) {
-            disk.delete(folder);
-        }
     }
 
     @Override

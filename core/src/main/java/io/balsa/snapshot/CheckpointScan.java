@@ -45,7 +45,7 @@ public final class CheckpointScan implements AutoCloseable {
     /** Lists the finished checkpoint in {@link SnapshotStore#checkpointFolder}. */
     public CheckpointScan(final SnapshotStore store, final SnapshotHead head) throws IOException {
         disk = store.disk();
-        for (final Path path : disk.list(store.checkpointFolder(head))) {
+        for (final Path path : disk.list(store.directory().resolve(SnapshotNames.checkpoint(head)))) {
             final String name = SnapshotNames.nameOf(path);
             if (disk.isDirectory(path) || !ListedFile.isName(name)) {
                 throw new IOException("the checkpoint contains a folder or an invalid name: path=" + path

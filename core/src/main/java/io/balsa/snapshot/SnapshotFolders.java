@@ -12,8 +12,6 @@ import java.util.Map;
  * <p>Threading: stateless; does blocking disk I/O.
  */
 record SnapshotFolders(Disk disk, Path directory) {
-    static final String CHECKPOINT = ".checkpoint";
-
     /** Returns the folder for the files that the node is receiving. */
     Path incoming() {
         return directory.resolve("incoming");

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 final class SnapshotNames {
     static final String SNAPSHOT = ".snapshot";
     static final String FILES = ".files";
+    static final String CHECKPOINT = ".checkpoint";
 
     /** Number of digits of the index in a file name, enough for the largest index. */
     private static final int DIGITS = 20;
@@ -22,6 +23,10 @@ final class SnapshotNames {
     /** Returns the name of a file without its suffix. Files sorted by name are also sorted by index. */
     static String name(final long index, final long term) {
         return FileNumber.of(index, DIGITS) + "-" + FileNumber.of(term, DIGITS);
+    }
+
+    static String checkpoint(final SnapshotHead head) {
+        return name(head.index(), head.term()) + CHECKPOINT;
     }
 
     static String nameOf(final Path file) {

@@ -341,13 +341,13 @@ public final class SnapshotStore {
     }
 
     /** Returns the folder that a state machine on disk must create for this snapshot. Does not access the disk. */
-    public Path checkpointFolder(final SnapshotHead head) {
-        return directory.resolve(name(head.index(), head.term()) + SnapshotFolders.CHECKPOINT);
+    public static Path checkpointFolder(final Path dataDirectory, final SnapshotHead head) {
+        return dataDirectory.resolve(DIRECTORY).resolve(SnapshotNames.checkpoint(head));
     }
 
     /** Deletes each {@link #checkpointFolder}, and what a failed publication has left. No checkpoint may be under way. */
     public synchronized void deleteCheckpoints() throws IOException {
-        for (final Path folder : filesOf(SnapshotFolders.CHECKPOINT)) {
+        for (final Path folder : filesOf(SnapshotNames.CHECKPOINT)) {
             folders.delete(folder);
         }
         deleteUnlistedFolders();

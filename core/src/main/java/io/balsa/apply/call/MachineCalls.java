@@ -13,6 +13,7 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -229,11 +230,11 @@ public final class MachineCalls {
         }
     }
 
-    /** Calls {@link StateMachine#beginSnapshot}. If this throws, returns a view that fails when it is written. */
-    public @Nullable StateSnapshot beginSnapshot() {
+    /** Lets the state machine begin a snapshot or a checkpoint. If this throws, returns a view that fails when it is written. */
+    public @Nullable StateSnapshot beginSnapshot(final Supplier<@Nullable StateSnapshot> call) {
         running.begin(ServiceCall.SNAPSHOT);
         try {
-            return stateMachine.beginSnapshot();
+            return call.get();
         } catch (final Exception e) {
             if (isFaultOfThisNode(e)) {
                 throw e;

@@ -3,12 +3,19 @@ package io.balsa.apply.disk;
 import io.balsa.apply.call.CallEffects;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogCursor;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -33,6 +40,8 @@ public final class DiskState {
     private static final int FULL_BYTES = 1 << 20;
 
     private final DiskStateMachine machine;
+    private final Disk disk;
+    private final Path dataDirectory;
     private final StateFolder folder;
     private final StorageIdentity identity;
     private final LongSupplier snapshotIndex;
@@ -64,6 +73,8 @@ public final class DiskState {
             final StorageIdentity identity,
             final LongSupplier snapshotIndex) {
         this.machine = machine;
+        this.disk = disk;
+        this.dataDirectory = dataDirectory;
         this.identity = identity;
         this.snapshotIndex = snapshotIndex;
         folder = new StateFolder(machine, disk, dataDirectory);
@@ -202,15 +213,45 @@ public final class DiskState {
     }
 
     /** Calls {@link DiskStateMachine#beginCheckpoint}. Allowed only if {@link #isWritten}. */
-    public DiskStateMachine.Checkpoint beginCheckpoint(final Path target) throws IOException {
+    public StateSnapshot beginSnapshot(final SnapshotHead head) {
         if (!isWritten) {
             throw new ApplyException(
                     "a checkpoint would lack applied changes: writtenIndex=" + writtenIndex,
                     new IllegalStateException());
         }
         recordBytes = 0;
-        checkpoint = new SingleFinish(machine.beginCheckpoint(target));
+        try {
+            checkpoint = new SingleFinish(machine.beginCheckpoint(SnapshotStore.checkpointFolder(dataDirectory, head)));
+        } catch (final IOException e) {
+            // The snapshot thread reports the failure, and deletes the folder.
+            checkpoint = new SingleFinish(() -> {
+                throw e;
+            });
+        }
         return checkpoint;
+    }
+
+    /**
+     * Replaces the state with the files of a snapshot. Files outside this data directory are copied first, because they may be packed or on
+     * another disk.
+     *
+     * @param isChecked whether the node has just received the files, and has checked them then
+     */
+    public void load(final SnapshotReader snapshot, final boolean isChecked) throws IOException {
+        if (snapshot.folder()
+                .toAbsolutePath()
+                .normalize()
+                .startsWith(dataDirectory.toAbsolutePath().normalize())) {
+            if (!isChecked) {
+                snapshot.verify();
+            }
+            replace(snapshot.folder(), snapshot.head().index());
+        } else {
+            final Path copy = dataDirectory.resolve("unpacked");
+            SnapshotCopy.unpack(disk, snapshot, copy, bytes -> {});
+            replace(copy, snapshot.head().index());
+            Folders.delete(disk, copy);
+        }
     }
 
     /** Replaces the state with the checkpoint of the snapshot at an index, or with the empty state for null and 0. */
@@ -250,7 +291,7 @@ public final class DiskState {
     }
 
     /** Finishes a checkpoint once: when its snapshot is written, or earlier if the state is about to be replaced. */
-    private static final class SingleFinish implements DiskStateMachine.Checkpoint {
+    private static final class SingleFinish implements StateSnapshot {
         private DiskStateMachine.@Nullable Checkpoint unfinished;
         private @Nullable Exception failure;
 
@@ -270,13 +311,19 @@ public final class DiskState {
         }
 
         @Override
-        public synchronized void finish() throws IOException {
+        public void close() {
+            // The snapshot store deletes the files.
+        }
+
+        @Override
+        public synchronized boolean write(final SnapshotSink sink) throws IOException {
             run();
             if (failure instanceof IOException e) {
                 throw e;
             } else if (failure instanceof RuntimeException e) {
                 throw e;
             }
+            return false;
         }
     }
 }

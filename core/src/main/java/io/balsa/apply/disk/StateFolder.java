@@ -2,6 +2,7 @@ package io.balsa.apply.disk;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogCursor;
@@ -40,7 +41,7 @@ final class StateFolder {
         disk.createDirectories(path);
         if (disk.exists(invalidMark)) {
             for (final Path file : disk.list(path)) {
-                disk.delete(file);
+                Folders.delete(disk, file);
             }
             disk.syncDirectory(path);
             markValid();

@@ -100,15 +100,15 @@ final class SnapshotEvents {
                 reason);
     }
 
-    static void withheld(final int nodeId, final int peerId, final int commandVersion) {
+    static void withheld(final int nodeId, final int peerId, final String content) {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} sends no snapshot to a member whose release is too old to read it: peer={1},"
-                        + " commandVersion={2}; start that member with the same release as the other nodes, and"
+                        + " {2}; start that member with the same release as the other nodes, and"
                         + " without the setting peer.version",
                 nodeId,
                 peerId,
-                commandVersion);
+                content);
     }
 
     static void installed(final int nodeId, final SnapshotFile file) {

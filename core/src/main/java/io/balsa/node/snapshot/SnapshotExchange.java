@@ -101,14 +101,15 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      * Offers the newest snapshot to a member, if the snapshot's index is at least {@code minIndex}. The member may already have a part of
      * an older snapshot. If that snapshot still exists, the member can receive the rest of it instead.
      *
+     * @param oldestIndex lowest index of such an older snapshot
      * @return minimum index that the member will have after the snapshot, or 0 if no offer was sent
      */
-    long offer(final int peerId, final long term, final long minIndex) {
+    long offer(final int peerId, final long term, final long minIndex, final long oldestIndex) {
         final SnapshotFile newest = store.latest();
         if (newest == null || newest.head().index() < minIndex || !isOfThisLog(newest.head())) {
             return 0;
         }
-        final long leastIndex = Math.max(minIndex, store.oldestIndex());
+        final long leastIndex = Math.max(minIndex, oldestIndex);
         return publisher().sendOffer(peerId, term, newest.id(), leastIndex) ? leastIndex : 0;
     }
 
@@ -123,17 +124,22 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a member cannot read the newest snapshot, because its release does not support command versions. Such a member would
-     * reject each offer, and ask for the next one at once.
+     * Returns whether a member cannot read the newest snapshot, because its release does not support command versions or files. Such a
+     * member would reject each offer, and ask for the next one at once.
      */
     boolean isTooOld(final int peerId) {
         final SnapshotFile newest = store.latest();
         final int commandVersion = newest == null ? 0 : newest.head().commandVersion();
-        final boolean isTooOld = commandVersion > 0
+        final boolean hasFiles = newest != null && newest.head().hasFiles();
+        final Feature needed = hasFiles ? Feature.SNAPSHOT_FILES : Feature.COMMAND_VERSIONS;
+        final boolean isTooOld = (hasFiles || commandVersion > 0)
                 && publisher().isConnected(peerId)
-                && !Feature.COMMAND_VERSIONS.isIn(publisher().version(peerId));
+                && !needed.isIn(publisher().version(peerId));
         if (isTooOld && tooOldIds.add(peerId)) {
-            SnapshotEvents.withheld(raft.status().config().nodeId(), peerId, commandVersion);
+            SnapshotEvents.withheld(
+                    raft.status().config().nodeId(),
+                    peerId,
+                    hasFiles ? "content=files of a state on disk" : "commandVersion=" + commandVersion);
         }
         return isTooOld;
     }

@@ -11,6 +11,7 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.QueuedLog;
+import io.balsa.snapshot.CheckpointScan;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
@@ -90,6 +91,7 @@ final class SnapshotKeeper {
     private final SnapshotLoader loader;
     private final OldSnapshots older;
     private final SnapshotSpace space;
+    private final CatchUps catchUps;
     private final Runnable wakeSnapshots;
     private final long everyEntries;
     private final long tailEntries;
@@ -132,6 +134,7 @@ final class SnapshotKeeper {
             final SnapshotLoader loader,
             final OldSnapshots older,
             final SnapshotSpace space,
+            final CatchUps catchUps,
             final Runnable wakeSnapshots) {
         this.nodeId = policy.nodeId();
         raft = replica.raft();
@@ -143,6 +146,7 @@ final class SnapshotKeeper {
         this.loader = loader;
         this.older = older;
         this.space = space;
+        this.catchUps = catchUps;
         this.wakeSnapshots = wakeSnapshots;
         everyEntries = policy.everyEntries();
         tailEntries = policy.tailEntries();
@@ -309,6 +313,9 @@ final class SnapshotKeeper {
     private void onEnded(final SnapshotResult ended) {
         final SnapshotFile file = ended.file();
         final Exception error = ended.error();
+        if (error instanceof CheckpointScan.ChangedFileException) {
+            throw new StorageException(String.valueOf(error.getMessage()), error);
+        }
         if (error instanceof DiskFullException) {
             makeRoom(!isSecondAttempt);
         }
@@ -355,6 +362,7 @@ final class SnapshotKeeper {
         // until that snapshot is installed.
         long first = Math.min(store.neededAfter(), apply.appliedIndex()) + 1;
         if (raft.isLeader() && !isFull) {
+            first = Math.min(first, catchUps.firstNeeded());
             final Membership membership = raft.membership();
             for (int slot = 0; slot < membership.memberCount(); slot++) {
                 final Progress progress = raft.status().progressAt(slot);
@@ -400,7 +408,7 @@ final class SnapshotKeeper {
         try {
             // Open the snapshot file before the log is replaced. An open file stays readable even if a newer snapshot
             // replaces it.
-            snapshot = store.newReader(file);
+            snapshot = store.openToLoad(file);
         } catch (final StorageException e) {
             return refuse(index, String.valueOf(e.getMessage()));
         }

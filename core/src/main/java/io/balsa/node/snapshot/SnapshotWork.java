@@ -32,6 +32,8 @@ public final class SnapshotWork {
     private final SnapshotExchange exchange;
     private final SnapshotKeeper keeper;
     private final SnapshotRequests requests;
+    private final StaleFiles stale;
+    private final CatchUps catchUps;
     private final LogOrigin origin;
     private final Agent agent;
     private final ParkUntil idleStrategy;
@@ -79,11 +81,13 @@ public final class SnapshotWork {
         if (policy.everyEntries() > 0) {
             log.limitNewFiles(space::newFileBytes);
         }
-        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, this::wake);
+        stale = new StaleFiles(store, older, clock, policy.everyEntries() > 0 ? policy.segmentBytes() : Long.MAX_VALUE);
+        catchUps = new CatchUps(replica, () -> Math.max(policy.mostLogBytes(), stale.stateBytes()));
+        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, catchUps, this::wake);
         final SnapshotReads reads =
                 new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), this::wake, wakeConsensus);
         requests = new SnapshotRequests(apply, keeper, reads, egress);
-        agent = new CompositeAgent(transfer, loader, older, space, paced, reads);
+        agent = new CompositeAgent(transfer, loader, stale, older, space, paced, reads);
     }
 
     private void wake() {
@@ -128,7 +132,7 @@ public final class SnapshotWork {
         if (exchange.isTooOld(peerId)) {
             return 0;
         }
-        final long index = exchange.offer(peerId, term, minIndex);
+        final long index = exchange.offer(peerId, term, minIndex, catchUps.onOffer(peerId));
         if (index == 0 && keeper.newestIndex() < Math.max(minIndex, 1)) {
             // A new snapshot helps only if the newest one is too old, not if the offer failed for another reason.
             want(minIndex);
@@ -160,6 +164,9 @@ public final class SnapshotWork {
     public void tick() {
         if (transfer.takeLackOfRoom()) {
             keeper.onNoRoomToReceive();
+        }
+        if (stale.takeSnapshotDue()) {
+            keeper.want(0);
         }
         keeper.tick();
     }

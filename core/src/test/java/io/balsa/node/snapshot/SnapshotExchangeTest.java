@@ -190,7 +190,7 @@ class SnapshotExchangeTest {
         raft.onAppendRequest(PEER, 3, 0, 0, logTerm, lastIndex, 50, 0);
         publish(100, 0);
 
-        assertThat(exchange.offer(PEER, 4, 50)).isEqualTo(offeredIndex);
+        assertThat(exchange.offer(PEER, 4, 50, store.oldestIndex())).isEqualTo(offeredIndex);
     }
 
     private void publish(final long index, final int commandVersion) throws IOException {

@@ -141,13 +141,15 @@ class SnapshotKeeperTest {
         final TermTable terms = new TermTable(0, 0);
         terms.append(1, 1);
         raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
+        final LocalReplica replica = new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply);
         return new SnapshotKeeper(
                 new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false),
-                new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply),
+                replica,
                 writer,
                 new SnapshotLoader(apply, () -> {}),
                 new OldSnapshots(1, store, () -> {}),
                 new SnapshotSpace(store, writer, () -> 0, SEGMENT_BYTES, index -> 0, log::baseIndex),
+                new CatchUps(replica, () -> 0),
                 () -> {});
     }
 }
