@@ -308,6 +308,7 @@
             <include>io/balsa/kv/KvStatus.java</include>
             <include>io/balsa/kv/KvTxn.java</include>
             <include>io/balsa/kv/KvTxnResult.java</include>
+            <include>io/balsa/kv/KvLogin.java</include>
             <include>io/balsa/kv/KvUsers.java</include>
             <include>io/balsa/kv/KvWatch.java</include>
             <include>io/balsa/kv/KvWatcher.java</include>

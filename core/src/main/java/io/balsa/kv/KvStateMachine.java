@@ -221,7 +221,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.operations.answer(response);
     }
 
-    /** {@inheritDoc} The credentials are the token of a login, see {@link io.balsa.kv.protocol.KvLogin#token}. */
+    /** {@inheritDoc} The credentials are the token of a login, see {@link KvLogin#token}. */
     @Override
     public void checkAdministrator(final byte[] credentials) {
         checkAdministrator("", credentials);

@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.kv.protocol.KvResultLayout;
@@ -48,7 +48,7 @@ public final class KvUsers {
     }
 
     private Version read(final int operation) {
-        final byte[] response = queries.apply(KvLogin.request(operation, new byte[0]));
+        final byte[] response = queries.apply(KvLogins.request(operation, new byte[0]));
         final DirectBuffer buffer = KvResponses.checked(response);
         final int length = response.length - KvResultLayout.HEADER_LENGTH;
         final KvRights rights = length == 0
@@ -69,7 +69,7 @@ public final class KvUsers {
         while (true) {
             final Version current = read();
             final byte[] rights = KvRightsCodec.encode(checked(change.apply(current.rights())));
-            final byte[] command = KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
+            final byte[] command = KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
             try {
                 return KvResponses.revision(commands.apply(command));
             } catch (final KvException e) {
@@ -105,7 +105,7 @@ public final class KvUsers {
     public void putUser(final String name, final String password, final String... roles) {
         checkPassword(name, password);
         change(rights ->
-                rights.withUser(name, new KvRights.User(KvLogin.password(rights, name, password), List.of(roles))));
+                rights.withUser(name, new KvRights.User(KvLogins.password(rights, name, password), List.of(roles))));
     }
 
     /**
@@ -116,7 +116,7 @@ public final class KvUsers {
     public void setPassword(final String name, final @Nullable String password) {
         checkPassword(name, password);
         change(rights -> {
-            final KvPassword hashed = password == null ? null : KvLogin.password(rights, name, password);
+            final KvPassword hashed = password == null ? null : KvLogins.password(rights, name, password);
             final KvRights.User old = rights.users().get(name);
             return rights.withUser(name, new KvRights.User(hashed, old == null ? List.of() : old.roles()));
         });
@@ -160,13 +160,14 @@ public final class KvUsers {
      * @throws KvException with {@link KvStatus#UNSUPPORTED} while some nodes run a release without this policy
      */
     public void setStrict(final boolean isStrict) {
-        KvResponses.checked(commands.apply(KvLogin.request(KvRequestLayout.SET_STRICT, isStrict ? 1 : 0, new byte[0])));
+        KvResponses.checked(
+                commands.apply(KvLogins.request(KvRequestLayout.SET_STRICT, isStrict ? 1 : 0, new byte[0])));
     }
 
     /** Returns whether the strict policy is on, see {@link #setStrict}. */
     public boolean isStrict() {
         return KvResultLayout.isThen(
-                KvResponses.checked(queries.apply(KvLogin.request(KvRequestLayout.RIGHTS, new byte[0]))));
+                KvResponses.checked(queries.apply(KvLogins.request(KvRequestLayout.RIGHTS, new byte[0]))));
     }
 
     /** Disables the rights. From now on, every client may do everything. */

@@ -9,7 +9,7 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Sends damaged requests to the store, as commands and as queries. A second replica gets only the commands. */
 final class KvRequestFuzzTest {
     private static final int REQUESTS = 250;
-    private static final byte[] TOKEN = new byte[KvLogin.TOKEN_LENGTH];
+    private static final byte[] TOKEN = new byte[KvLogins.TOKEN_LENGTH];
     private static final KvPassword PASSWORD = new KvPassword(
             new byte[KvPasswordKeys.SALT_LENGTH], 1, KvPasswordKeys.hash(new byte[KvPasswordKeys.KEY_LENGTH]));
 
@@ -47,7 +47,7 @@ final class KvRequestFuzzTest {
                             fuzz,
                             store,
                             replica,
-                            fuzz.oneIn(4) ? inner : fuzz.mutateOneIn(16, KvLogin.asUser(TOKEN, inner)));
+                            fuzz.oneIn(4) ? inner : fuzz.mutateOneIn(16, KvLogins.asUser(TOKEN, inner)));
                     passTime(store);
                     passTime(replica);
                 }
@@ -61,7 +61,7 @@ final class KvRequestFuzzTest {
     private static void passTime(final KvHarness kv) {
         kv.timers.jump(kv.machine, 50);
         // Even a rejected command extends the life of its token. Do that now, so that the next command need not.
-        kv.apply(KvLogin.asUser(TOKEN, KvState.toQuery()));
+        kv.apply(KvLogins.asUser(TOKEN, KvState.toQuery()));
     }
 
     private static void send(final Fuzz fuzz, final KvHarness store, final KvHarness replica, final byte[] request) {
@@ -119,10 +119,10 @@ final class KvRequestFuzzTest {
                         new byte[0],
                         fuzz.mutateOneIn(2, KvRightsCodec.encode(rights(fuzz))));
             case 13 ->
-                KvLogin.request(
+                KvLogins.request(
                         KvRequestLayout.LOGIN,
                         ("\0".repeat(TOKEN.length + KvPasswordKeys.KEY_LENGTH) + user(fuzz)).getBytes(UTF_8));
-            case 14 -> KvLogin.request(KvRequestLayout.SALT, user(fuzz).getBytes(UTF_8));
+            case 14 -> KvLogins.request(KvRequestLayout.SALT, user(fuzz).getBytes(UTF_8));
             case 15 ->
                 fuzz.oneIn(4)
                         ? nested(fuzz.oneIn(8) ? 10_000 : KvTxn.MAX_DEPTH - fuzz.below(2))
@@ -187,7 +187,7 @@ final class KvRequestFuzzTest {
                     rest,
                     0);
         }
-        return KvLogin.request(KvRequestLayout.TRANSACTION, blocks.byteArray());
+        return KvLogins.request(KvRequestLayout.TRANSACTION, blocks.byteArray());
     }
 
     private static KvRead read(final Fuzz fuzz) {

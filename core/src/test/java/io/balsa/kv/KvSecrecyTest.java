@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvChanges;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
@@ -155,11 +155,11 @@ final class KvSecrecyTest {
             client.limitHistory(HistoryLimits.EVERYTHING);
             client.users().change(none -> RIGHTS);
             root = client.login("root", "pw");
-            token = KvLogin.token(command -> send(command, false), query -> send(query, true), "ann", "pw");
+            token = KvLogins.token(command -> send(command, false), query -> send(query, true), "ann", "pw");
         }
 
         byte[] ask(final byte[] request, final boolean isQuery) {
-            return send(KvLogin.asUser(token, request), isQuery);
+            return send(KvLogins.asUser(token, request), isQuery);
         }
 
         private byte[] send(final byte[] request, final boolean isQuery) {

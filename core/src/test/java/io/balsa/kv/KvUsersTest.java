@@ -9,7 +9,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.machine.KvTokens;
 import io.balsa.kv.protocol.KvCoverage;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommandRejectedException;
@@ -170,7 +170,7 @@ class KvUsersTest {
     @Thorough
     @Test
     void shouldAllowOnlyRootToAdministerTheCluster() {
-        final byte[] ann = KvLogin.token(this::command, this::query, "ann", "secret");
+        final byte[] ann = KvLogins.token(this::command, this::query, "ann", "secret");
         final byte[] admin = withoutUser.credentials("admin", "strong");
 
         kv.machine.checkAdministrator(admin);
@@ -187,7 +187,7 @@ class KvUsersTest {
     @Test
     void shouldKnowUsersAndLoginsWhenASnapshotWasLoaded() throws IOException {
         final byte[] query = KvRead.of(KvRange.all()).toQuery();
-        final byte[] token = KvLogin.token(this::command, this::query, "admin", "strong");
+        final byte[] token = KvLogins.token(this::command, this::query, "admin", "strong");
         final MemorySnapshot bytes = new MemorySnapshot();
         try (StateSnapshot snapshot = kv.machine.beginSnapshot()) {
             assertThat(snapshot.write(bytes)).isFalse();
@@ -195,10 +195,10 @@ class KvUsersTest {
         try (KvHarness loaded = new KvHarness()) {
             loaded.machine.loadSnapshot(bytes.source());
             assertThat(loaded.query(new UnsafeBuffer(query), 0, query.length)).isEqualTo(KvStatus.USER_REQUIRED);
-            final byte[] asAdmin = KvLogin.asUser(token, query);
+            final byte[] asAdmin = KvLogins.asUser(token, query);
             assertThat(loaded.query(new UnsafeBuffer(asAdmin), 0, asAdmin.length))
                     .isEqualTo(KvStatus.OK);
-            final byte[] asProcess = KvLogin.asThisProcess(query);
+            final byte[] asProcess = KvLogins.asThisProcess(query);
             assertThat(loaded.query(new UnsafeBuffer(asProcess), 0, asProcess.length))
                     .isEqualTo(KvStatus.OK);
             assertThat(loaded.machine.stateHash()).isEqualTo(kv.machine.stateHash());
@@ -264,7 +264,7 @@ class KvUsersTest {
                 () -> ann.compact(2),
                 ann::leases,
                 () -> KvResponses.revision(
-                        command(KvLogin.asUser(token("ann", "secret"), KvLeaseLayout.renew(own, foreign)))),
+                        command(KvLogins.asUser(token("ann", "secret"), KvLeaseLayout.renew(own, foreign)))),
                 () -> ann.renewLease(empty),
                 () -> ann.transact(
                         KvTxn.create().then(KvPut.of(bytes("app/2"), VALUE).lease(empty))),
@@ -290,7 +290,7 @@ class KvUsersTest {
         final byte[] used = token("ann", "secret");
         final byte[] idle = token("ann", "secret");
         kv.timers.jump(kv.machine, KvTokens.LIFETIME_MS - 1);
-        command(KvLogin.asUser(used, KvLeaseLayout.renew()));
+        command(KvLogins.asUser(used, KvLeaseLayout.renew()));
         reloadFromSnapshot();
 
         kv.timers.jump(kv.machine, 1);
@@ -307,9 +307,9 @@ class KvUsersTest {
         kv.timers.jump(kv.machine, 1000);
         final byte[] idle = token("ann", "secret");
         kv.timers.jump(kv.machine, 1000);
-        command(KvLogin.asUser(used, KvLeaseLayout.renew()));
+        command(KvLogins.asUser(used, KvLeaseLayout.renew()));
 
-        KvLogin.token(
+        KvLogins.token(
                 login -> {
                     for (int i = 1; i < KvTokens.MOST; i++) {
                         new UnsafeBuffer(login).putInt(KvRequestLayout.HEADER_LENGTH, i);
@@ -336,11 +336,11 @@ class KvUsersTest {
     }
 
     private byte[] token(final String name, final String password) {
-        return KvLogin.token(this::command, this::query, name, password);
+        return KvLogins.token(this::command, this::query, name, password);
     }
 
     private KvStatus statusOf(final byte[] token) {
-        final byte[] query = KvLogin.asUser(token, KvState.toQuery());
+        final byte[] query = KvLogins.asUser(token, KvState.toQuery());
         return kv.query(new UnsafeBuffer(query), 0, query.length);
     }
 

@@ -9,7 +9,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.machine.StoreRoom;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
@@ -57,7 +57,7 @@ class StoreMemoryTest {
             assertThat(canTake(machine, KvRequestLayout.APPEND, 1, 0)).isFalse();
             assertThat(canTake(machine, KvRequestLayout.DELETE, 0, MEGABYTE)).isTrue();
             // Otherwise, no user could log in to delete something.
-            final byte[] login = KvLogin.request(KvRequestLayout.LOGIN, new byte[100]);
+            final byte[] login = KvLogins.request(KvRequestLayout.LOGIN, new byte[100]);
             assertThat(machine.canTake(new UnsafeBuffer(login), 0, login.length, 0))
                     .isTrue();
             free[0] = 3 * MEGABYTE;

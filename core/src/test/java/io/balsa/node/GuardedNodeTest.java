@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.log.LogCursor;
 import java.nio.file.Path;
@@ -54,8 +54,8 @@ final class GuardedNodeTest {
         cluster.command(1, session, 20, new byte[0]);
         cluster.command(1, session, 21, request(KvRequestLayout.LOGIN, 0, PUT));
         cluster.command(1, session, 22, request(KvRequestLayout.SALT, 0, PUT));
-        cluster.command(1, session, 23, KvLogin.asUser(KvLogin.newToken(), PUT));
-        cluster.command(1, session, 24, KvLogin.asThisProcess(PUT));
+        cluster.command(1, session, 23, KvLogins.asUser(KvLogins.newToken(), PUT));
+        cluster.command(1, session, 24, KvLogins.asThisProcess(PUT));
 
         assertThat(cluster.node(1).status().lastIndex()).isEqualTo(lastIndex);
         final LogCursor entry = cluster.node(1).parts().recovery().log().newAppenderCursor();

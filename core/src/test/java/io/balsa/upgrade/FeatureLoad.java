@@ -19,7 +19,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvWatcher;
 import io.balsa.kv.history.HistoryLimits;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.KvLogin;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -25,7 +25,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.machine.KvCallers;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -271,7 +271,7 @@ final class AuthService {
         if (request.name().isEmpty()) {
             throw EtcdError.AUTH_FAILED.exception();
         }
-        final byte[] token = KvLogin.token(
+        final byte[] token = KvLogins.token(
                 command -> access.command(command).join(),
                 query -> access.query(query, ReadMode.LINEARIZABLE).join(),
                 request.name(),
@@ -294,7 +294,7 @@ final class AuthService {
                 new KvRights.User(
                         request.password().isEmpty()
                                 ? null
-                                : KvLogin.password(rights, request.name(), request.password()),
+                                : KvLogins.password(rights, request.name(), request.password()),
                         RightsChanges.user(rights, request.name()).roles()));
     }
 

@@ -4,7 +4,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +74,7 @@ final class ClientAccess implements StoreAccess {
                 && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null;
         if (isDue) {
             // If this fails, a later use of the token tries again.
-            final CompletableFuture<?> unused = store.command(KvLogin.asUser(token, KvLeaseLayout.renew()));
+            final CompletableFuture<?> unused = store.command(KvLogins.asUser(token, KvLeaseLayout.renew()));
         }
         return isDue;
     }

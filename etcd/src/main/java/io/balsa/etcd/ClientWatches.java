@@ -9,7 +9,7 @@ import io.balsa.kv.KvWatchHub;
 import io.balsa.kv.KvWatcher;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvChanges;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
@@ -53,7 +53,7 @@ final class ClientWatches implements AutoCloseable {
         this.state = state;
         this.access = access;
         hub = new KvWatchHub(
-                query -> access.query(KvLogin.asThisProcess(query), ReadMode.LOCAL)
+                query -> access.query(KvLogins.asThisProcess(query), ReadMode.LOCAL)
                         .join(),
                 MAX_PAUSE_MS);
         state.listen(revision -> hub.wake());

@@ -10,7 +10,7 @@ import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvHistory;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
@@ -106,7 +106,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
      * limits that a user has set.
      */
     static CompletableFuture<?> startHistory(final StoreAccess store) {
-        return store.query(KvLogin.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)
+        return store.query(KvLogins.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)
                 .thenCompose(response -> KvState.decode(response).limits().keepSomething()
                         ? CompletableFuture.completedFuture(response)
                         : store.command(KvHistory.limit(HistoryLimits.EVERYTHING)))

@@ -3,7 +3,7 @@ package io.balsa.etcd;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -44,12 +44,12 @@ interface StoreAccess {
         return new StoreAccess() {
             @Override
             public CompletableFuture<byte[]> command(final byte[] command) {
-                return outer.command(KvLogin.asUser(token, command));
+                return outer.command(KvLogins.asUser(token, command));
             }
 
             @Override
             public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-                final byte[] asUser = KvLogin.asUser(token, query);
+                final byte[] asUser = KvLogins.asUser(token, query);
                 // If this node is behind, it may not know the token yet. So if it rejects the token in a local query,
                 // repeat the query as a linearizable one.
                 return outer.query(asUser, mode)

@@ -12,7 +12,7 @@ import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.kv.KvStatus;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
@@ -113,7 +113,7 @@ final class AccessProbe implements AutoCloseable {
 
     /** @param mode null for a command */
     String store(final byte[] request, final @Nullable ReadMode mode, final byte @Nullable [] token) {
-        final byte[] sent = token == null ? request : KvLogin.asUser(token, request);
+        final byte[] sent = token == null ? request : KvLogins.asUser(token, request);
         return textOf(() -> {
             final byte[] response = mode == null ? client.command(sent) : client.query(sent, mode);
             return KvStatus.of(KvResponseLayout.status(new UnsafeBuffer(response), 0));

@@ -14,7 +14,7 @@ import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.node.ShiftedClock;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,7 +44,7 @@ final class GuardedCluster implements AutoCloseable {
         nodes = GatewayNode.cluster(folder, size, new Properties(), clock::launch);
         client = BalsaClient.open(ClientConfig.of(nodes.get(0).node()));
         await(() -> KvState.decode(client.query(KvState.toQuery())).limits().keepSomething());
-        putSecret(new byte[KvLogin.TOKEN_LENGTH]);
+        putSecret(new byte[KvLogins.TOKEN_LENGTH]);
         // The snapshots contain the secret, but no users.
         for (final GatewayNode node : nodes) {
             await(() -> node.store().revision() > 1);
@@ -74,15 +74,15 @@ final class GuardedCluster implements AutoCloseable {
     }
 
     byte[] login(final String user) {
-        return KvLogin.token(client::command, client::query, user, PASSWORD);
+        return KvLogins.token(client::command, client::query, user, PASSWORD);
     }
 
     KvUsers users(final byte[] token) {
-        return new KvUsers(command -> command(token, command), query -> client.query(KvLogin.asUser(token, query)));
+        return new KvUsers(command -> command(token, command), query -> client.query(KvLogins.asUser(token, query)));
     }
 
     byte[] command(final byte[] token, final byte[] command) {
-        return client.command(KvLogin.asUser(token, command));
+        return client.command(KvLogins.asUser(token, command));
     }
 
     void putSecret(final byte[] token) {

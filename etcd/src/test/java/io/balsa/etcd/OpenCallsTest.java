@@ -11,7 +11,7 @@ import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -199,7 +199,7 @@ final class OpenCallsTest {
 
         for (int i = 0; i < 20; i++) {
             assertThat(probe.json("/v3/kv/put", KEY, null)).contains("user name is empty");
-            assertThat(probe.json("/v3/kv/put", KEY, new byte[KvLogin.TOKEN_LENGTH]))
+            assertThat(probe.json("/v3/kv/put", KEY, new byte[KvLogins.TOKEN_LENGTH]))
                     .contains("invalid auth token");
             assertThat(probe.json("/v3/auth/authenticate", "{\"name\":\"ann\"}", null))
                     .contains("authentication failed");

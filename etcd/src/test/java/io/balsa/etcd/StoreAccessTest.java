@@ -19,7 +19,7 @@ import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvHistory;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponseLayout;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,12 +65,12 @@ final class StoreAccessTest {
             final KvUsers users = AuthService.users(store);
             users.putUser("root", "secret", KvRights.ROOT);
             users.enable();
-            final byte[] token = KvLogin.token(
+            final byte[] token = KvLogins.token(
                     command -> store.command(command).join(),
                     query -> store.query(query, ReadMode.LINEARIZABLE).join(),
                     "root",
                     "secret");
-            store.command(KvLogin.asUser(token, KvHistory.limit(HistoryLimits.NOTHING)))
+            store.command(KvLogins.asUser(token, KvHistory.limit(HistoryLimits.NOTHING)))
                     .get();
 
             assertThatThrownBy(() -> NodeStoreAccess.startHistory(store).get())

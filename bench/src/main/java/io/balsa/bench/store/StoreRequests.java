@@ -20,7 +20,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.function.Consumer;
@@ -162,19 +162,19 @@ public final class StoreRequests {
         measure("change the rights", 20, i -> users.putRole("role" + i));
         users.enable();
         // A client needs a tenth of a second to prepare a login. So one login is repeated with different tokens.
-        KvLogin.token(this::keepLogin, store::query, "root", "secret");
+        KvLogins.token(this::keepLogin, store::query, "root", "secret");
         measure("log in", many, i -> {
             new UnsafeBuffer(login).putInt(KvRequestLayout.HEADER_LENGTH, i);
             store.command(login);
         });
-        final byte[] token = KvLogin.token(store::command, store::query, "root", "secret");
+        final byte[] token = KvLogins.token(store::command, store::query, "root", "secret");
         measure(
                 "get as a user",
                 many,
-                i -> store.query(KvLogin.asUser(token, plain(KvRequestLayout.GET, scattered(many + i), NONE))));
+                i -> store.query(KvLogins.asUser(token, plain(KvRequestLayout.GET, scattered(many + i), NONE))));
         new KvUsers(
-                        command -> store.command(KvLogin.asUser(token, command)),
-                        query -> store.query(KvLogin.asUser(token, query)))
+                        command -> store.command(KvLogins.asUser(token, command)),
+                        query -> store.query(KvLogins.asUser(token, query)))
                 .disable();
     }
 

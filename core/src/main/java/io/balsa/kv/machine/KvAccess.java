@@ -7,7 +7,7 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
@@ -116,7 +116,7 @@ public final class KvAccess {
             tokens.extend(token, nowMs);
             keepTimer();
         }
-        if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogin.OF_THIS_PROCESS))) {
+        if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogins.OF_THIS_PROCESS))) {
             return KvStatus.OK;
         }
         final @Nullable String user = tokens.userOf(token, nowMs);
@@ -198,7 +198,7 @@ public final class KvAccess {
             reads.answer(response, KvStatus.WRONG_PASSWORD);
             return;
         }
-        tokens.add(Arrays.copyOf(value(), KvLogin.TOKEN_LENGTH), name, command.timeMs());
+        tokens.add(Arrays.copyOf(value(), KvLogins.TOKEN_LENGTH), name, command.timeMs());
         if (command.version() >= KvRequestLayout.STRICT_ACCESS_SINCE) {
             keepTimer();
         }
@@ -222,7 +222,7 @@ public final class KvAccess {
      */
     void salt(final ResponseWriter response) {
         final byte[] name = value();
-        final KvPassword password = KvLogin.passwordOf(callers.rights(), new String(name, UTF_8));
+        final KvPassword password = KvLogins.passwordOf(callers.rights(), new String(name, UTF_8));
         final byte[] salt = password == null
                 ? KvPasswordKeys.hash(ByteBuffer.allocate(KvPasswordKeys.KEY_LENGTH + name.length)
                         .put(KvPasswordKeys.hash(storedRights()))
@@ -296,7 +296,7 @@ public final class KvAccess {
     }
 
     private static @Nullable DirectBuffer passwordOf(final KvRights rights, final String name) {
-        final KvPassword password = KvLogin.passwordOf(rights, name);
+        final KvPassword password = KvLogins.passwordOf(rights, name);
         return password == null ? null : new UnsafeBuffer(password.verifier());
     }
 

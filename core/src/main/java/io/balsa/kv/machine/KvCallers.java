@@ -8,7 +8,7 @@ import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard.Denial;
@@ -103,7 +103,7 @@ public final class KvCallers {
         final int bodyLength = length - KvRequestLayout.HEADER_LENGTH;
         return switch (bodyLength < 0 ? 0 : KvRequestLayout.operation(command, offset)) {
             case KvRequestLayout.AS_USER ->
-                knows(bytes(command, body, Math.min(bodyLength, KvLogin.TOKEN_LENGTH)))
+                knows(bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH)))
                         ? KvStatus.OK
                         : KvStatus.INVALID_TOKEN;
             case KvRequestLayout.LOGIN ->
@@ -116,16 +116,16 @@ public final class KvCallers {
         return !name.isEmpty() && rights.users().containsKey(name);
     }
 
-    /** Returns the user whose password the value of a login proves, or null; see {@link KvLogin}. */
+    /** Returns the user whose password the value of a login proves, or null; see {@link KvLogins}. */
     @Nullable
     String provenUser(final DirectBuffer login, final int offset, final int length) {
-        final int nameOffset = KvLogin.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
+        final int nameOffset = KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
         if (length <= nameOffset) {
             return null;
         }
         final String name = new String(bytes(login, offset + nameOffset, length - nameOffset), UTF_8);
-        final KvPassword password = KvLogin.passwordOf(rights, name);
-        final byte[] key = bytes(login, offset + KvLogin.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
+        final KvPassword password = KvLogins.passwordOf(rights, name);
+        final byte[] key = bytes(login, offset + KvLogins.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
         return password != null && KvPasswordKeys.accepts(password, key) ? name : null;
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.kv.machine;
 
 import io.balsa.kv.protocol.KvDenials;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ public record KvGuard(Supplier<KvCallers> callers) implements StateGuard {
 
     @Override
     public boolean changesRights(final DirectBuffer command, final int offset, final int length) {
-        final int wrapperLength = KvRequestLayout.HEADER_LENGTH + KvLogin.TOKEN_LENGTH;
+        final int wrapperLength = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
         int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
         if (operation == KvRequestLayout.AS_USER && length > wrapperLength) {
             operation = KvRequestLayout.operation(command, offset + wrapperLength);

@@ -2,7 +2,7 @@ package io.balsa.kv.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.TreeCursor;
 import io.balsa.statemachine.Timers;
@@ -36,7 +36,7 @@ public final class KvTokens {
     private static final byte FIRST_BYTE = 't';
 
     private final BPlusTree tree;
-    private final UnsafeBuffer key = new UnsafeBuffer(new byte[1 + KvLogin.TOKEN_LENGTH]);
+    private final UnsafeBuffer key = new UnsafeBuffer(new byte[1 + KvLogins.TOKEN_LENGTH]);
     private final Map<ByteBuffer, Entry> byToken = new ConcurrentHashMap<>();
     private final NavigableSet<Entry> byExpiry = new TreeSet<>(
             Comparator.comparingLong(Entry::expiryMs).thenComparing(Entry::token, Arrays::compareUnsigned));

@@ -34,6 +34,6 @@ public final class KvDenials {
         final UnsafeBuffer response = new UnsafeBuffer(new byte[KvResponseLayout.COMMAND_LENGTH]);
         KvResponseLayout.putHeader(response, status, 0, 0);
         return new Denial(
-                response, new UnsafeBuffer(KvLogin.request(KvRequestLayout.REFUSED, status.code(), new byte[0])));
+                response, new UnsafeBuffer(KvLogins.request(KvRequestLayout.REFUSED, status.code(), new byte[0])));
     }
 }

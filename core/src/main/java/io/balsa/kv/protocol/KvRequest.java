@@ -82,9 +82,9 @@ public final class KvRequest {
             case KvRequestLayout.LEASE_RENEW -> check(length, keyLength == 0 && valueLength % Long.BYTES == 0);
             case KvRequestLayout.LEASE -> check(length, keyLength == 0 && valueLength <= MAX_KEY_LENGTH);
             case KvRequestLayout.LEASES -> check(length, keyLength == 0 && valueLength == Long.BYTES);
-            case KvRequestLayout.AS_USER -> check(length, keyLength == KvLogin.TOKEN_LENGTH && argument == 0);
+            case KvRequestLayout.AS_USER -> check(length, keyLength == KvLogins.TOKEN_LENGTH && argument == 0);
             case KvRequestLayout.LOGIN ->
-                check(length, keyLength == 0 && valueLength > KvLogin.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH);
+                check(length, keyLength == 0 && valueLength > KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH);
             case KvRequestLayout.SALT, KvRequestLayout.RIGHTS, KvRequestLayout.CHANGE_RIGHTS ->
                 check(length, keyLength == 0);
             case KvRequestLayout.LIMIT_HISTORY ->

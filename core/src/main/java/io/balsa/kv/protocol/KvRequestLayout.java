@@ -36,7 +36,7 @@ import org.agrona.MutableDirectBuffer;
  *                                      first revision
  *   LEASE_GRANT and other requests about leases: see {@link KvLeaseLayout}
  *   AS_USER               token        a request            0                                 -
- *   LOGIN, SALT: see {@link KvLogin}
+ *   LOGIN, SALT: see {@link KvLogins}
  *   CHANGE_RIGHTS         -            new rights           current version of the rights     -
  *   RIGHTS     (query)    -            -                    0                                 -
  *   OWN_RIGHTS (query)    -            -                    0                                 -

@@ -67,7 +67,7 @@ public final class KvText {
     }
 
     private static String loginName(final KvRequest login) {
-        final int skipped = KvLogin.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
+        final int skipped = KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
         return login.buffer().getStringWithoutLengthUtf8(login.valueOffset() + skipped, login.valueLength() - skipped);
     }
 

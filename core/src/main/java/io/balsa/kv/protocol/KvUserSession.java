@@ -25,7 +25,7 @@ public final class KvUserSession {
         this.queries = queries;
         this.name = name;
         this.password = password;
-        token = KvLogin.token(commands, queries, name, password);
+        token = KvLogins.token(commands, queries, name, password);
     }
 
     /** Returns a function that sends commands with the rights of the user. */
@@ -42,7 +42,7 @@ public final class KvUserSession {
     public UnaryOperator<byte[]> reader(final UnaryOperator<byte[]> way) {
         final UnaryOperator<byte[]> newest = through(queries);
         return request -> {
-            final byte[] response = way.apply(KvLogin.asUser(token, request));
+            final byte[] response = way.apply(KvLogins.asUser(token, request));
             return isInvalidToken(response) ? newest.apply(request) : response;
         };
     }
@@ -50,8 +50,8 @@ public final class KvUserSession {
     private UnaryOperator<byte[]> through(final UnaryOperator<byte[]> way) {
         return request -> {
             final byte[] used = token;
-            final byte[] response = way.apply(KvLogin.asUser(used, request));
-            return isInvalidToken(response) ? way.apply(KvLogin.asUser(renewed(used), request)) : response;
+            final byte[] response = way.apply(KvLogins.asUser(used, request));
+            return isInvalidToken(response) ? way.apply(KvLogins.asUser(renewed(used), request)) : response;
         };
     }
 
@@ -61,7 +61,7 @@ public final class KvUserSession {
 
     private synchronized byte[] renewed(final byte[] invalid) {
         if (token == invalid) {
-            token = KvLogin.token(commands, queries, name, password);
+            token = KvLogins.token(commands, queries, name, password);
         }
         return token;
     }

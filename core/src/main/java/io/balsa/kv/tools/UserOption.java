@@ -3,7 +3,7 @@ package io.balsa.kv.tools;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.kv.KvClient;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -36,7 +36,7 @@ public final class UserOption {
             return new byte[0];
         }
         try (BalsaClient client = BalsaClient.connect(config)) {
-            return KvLogin.token(client::command, client::query, name(user), password(user));
+            return KvLogins.token(client::command, client::query, name(user), password(user));
         }
     }
 

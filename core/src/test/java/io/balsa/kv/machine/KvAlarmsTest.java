@@ -13,7 +13,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvAlarmLayout;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvLogin;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.statemachine.StateSnapshot;
@@ -94,14 +94,14 @@ class KvAlarmsTest {
         final byte[] ann = token("ann", "secret");
 
         assertThat(apply(kv, KvAlarmLayout.raise(1))).isEqualTo(KvStatus.USER_REQUIRED);
-        assertThat(apply(kv, KvLogin.asUser(ann, KvAlarmLayout.raise(1)))).isEqualTo(KvStatus.PERMISSION_DENIED);
-        assertThat(apply(kv, KvLogin.asUser(admin, KvAlarmLayout.raise(2)))).isEqualTo(KvStatus.OK);
-        assertThat(apply(kv, KvLogin.asUser(ann, KvAlarmLayout.disarm(2)))).isEqualTo(KvStatus.PERMISSION_DENIED);
+        assertThat(apply(kv, KvLogins.asUser(ann, KvAlarmLayout.raise(1)))).isEqualTo(KvStatus.PERMISSION_DENIED);
+        assertThat(apply(kv, KvLogins.asUser(admin, KvAlarmLayout.raise(2)))).isEqualTo(KvStatus.OK);
+        assertThat(apply(kv, KvLogins.asUser(ann, KvAlarmLayout.disarm(2)))).isEqualTo(KvStatus.PERMISSION_DENIED);
         assertThat(alarms(kv)).containsExactly(2L);
     }
 
     private byte[] token(final String user, final String password) {
-        return KvLogin.token(this::command, this::query, user, password);
+        return KvLogins.token(this::command, this::query, user, password);
     }
 
     private byte[] command(final byte[] command) {

@@ -38,7 +38,7 @@ class KvBlockCheckTest {
             KvChanges.toQuery(KvRange.all(), 1, 0, true),
             KvLeaseLayout.renew(1, 2),
             KvLeaseLayout.lease(1, key),
-            KvLogin.asUser(new byte[KvLogin.TOKEN_LENGTH], KvState.toQuery()),
+            KvLogins.asUser(new byte[KvLogins.TOKEN_LENGTH], KvState.toQuery()),
         };
         Seeds.forEach(KvBlockCheckTest.class, 3, seed -> {
             final Random random = new Random(seed);

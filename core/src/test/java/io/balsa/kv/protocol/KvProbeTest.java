@@ -21,7 +21,7 @@ final class KvProbeTest {
             kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
             final KvRights rights =
                     KvRights.NONE.withUser(KvRights.ROOT, new KvRights.User(null, List.of(KvRights.ROOT)));
-            kv.apply(KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, KvRightsCodec.encode(rights.enabled(true))));
+            kv.apply(KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, KvRightsCodec.encode(rights.enabled(true))));
             assertThat(kv.get("key")).isEqualTo("USER_REQUIRED");
             final List<String> responses = new ArrayList<>();
 

@@ -24,21 +24,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: stateless.
  */
-public final class KvLogin {
+public final class KvLogins {
     /** Length of a token in bytes. */
     public static final int TOKEN_LENGTH = 16;
     /** Token that gives a query all rights. Only the nodes that run in this process accept it. */
     public static final byte[] OF_THIS_PROCESS = newToken();
 
-    private KvLogin() {}
+    private KvLogins() {}
 
-    /**
-     * Logs a user in, and returns a token for {@link #asUser}. The call takes about a tenth of a second, to make guessing passwords slow.
-     *
-     * @param commands executes a command and returns its response
-     * @param queries executes a linearizable query and returns its response
-     * @throws KvException with {@link io.balsa.kv.KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
-     */
+    /** See {@link io.balsa.kv.KvLogin#token}. */
     public static byte[] token(
             final UnaryOperator<byte[]> commands,
             final UnaryOperator<byte[]> queries,
