@@ -1,13 +1,16 @@
 package io.balsa.testkit;
 
+import io.balsa.disk.Disk;
 import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread.
  */
-final class Replicas<C, Q, R> {
+final class Replicas<C, Q, R> implements AutoCloseable {
     /** Number of commands between two comparisons of the states, unless they are compared after every command. */
     private static final int SAMPLE = 16;
 
     private final Service<C, Q, R> service;
     private final long seed;
+    private final RealFolders folders;
     private final boolean comparesAll;
     private final Map<Long, Applied> applied = new HashMap<>();
     /**
@@ -31,7 +35,7 @@ final class Replicas<C, Q, R> {
      */
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
-    private final @Nullable Function<? super C, ? extends R> model;
+    private final @Nullable BiFunction<? super C, Long, ? extends R> model;
     private @Nullable AssertionError problem;
     private boolean hasResults;
     /** Describes the first command that threw an exception; empty if there is none. */
@@ -89,6 +93,7 @@ final class Replicas<C, Q, R> {
     Replicas(final Service<C, Q, R> service, final long seed, final boolean comparesAll) {
         this.service = service.withCheckedRequests(text -> fail(text, null));
         this.seed = seed;
+        folders = new RealFolders(seed);
         this.comparesAll = comparesAll;
         model = service.model() == null ? null : service.model().get();
     }
@@ -96,6 +101,21 @@ final class Replicas<C, Q, R> {
     /** Returns the service. */
     Service<C, Q, R> service() {
         return service;
+    }
+
+    /** Returns the files of a service on disk. */
+    RealFolders folders() {
+        return folders;
+    }
+
+    /** Creates the machine of a starting node. */
+    StateMachine newMachine(final int nodeId, final int build, final StateMachine registers, final Disk disk) {
+        return ServiceMachine.create(nodeId, build, registers, disk, this);
+    }
+
+    @Override
+    public void close() {
+        folders.close();
     }
 
     /** Returns the first problem of the run, or null. */
@@ -151,12 +171,9 @@ final class Replicas<C, Q, R> {
         }
     }
 
-    /**
-     * Called when a node has applied a command.
-     *
-     * @param version active command version
-     */
-    void onApplied(final long index, final int version, final Applied result) {
+    /** Called when a node has applied a command. */
+    void onApplied(final CommittedCommand entry, final Applied result) {
+        final long index = entry.index();
         if (result.failure == null) {
             hasResults = true;
         } else if (failed.isEmpty()) {
@@ -164,7 +181,7 @@ final class Replicas<C, Q, R> {
         }
         final Applied first = applied.putIfAbsent(index, result);
         if (first == null) {
-            checkModel(index, version, result);
+            checkModel(index, entry.version(), entry.timeMs(), result);
             return;
         }
         compare(index, first, result);
@@ -200,7 +217,7 @@ final class Replicas<C, Q, R> {
      * Checks a result against the model. Skips a command whose version is not active yet. The nodes reject that command, but the model does not
      * know the active version.
      */
-    private void checkModel(final long index, final int version, final Applied result) {
+    private void checkModel(final long index, final int version, final long timeMs, final Applied result) {
         final C command = commandAt(index);
         if (model == null || service.neededVersion(command) > version) {
             return;
@@ -208,7 +225,7 @@ final class Replicas<C, Q, R> {
         R expected = null;
         RuntimeException failure = null;
         try {
-            expected = model.apply(command);
+            expected = model.apply(command, timeMs);
         } catch (final RuntimeException e) {
             failure = e;
         }

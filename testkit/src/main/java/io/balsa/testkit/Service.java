@@ -5,6 +5,7 @@ import io.balsa.typed.Codecs;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ record Service<C, Q, R>(
         boolean isTyped,
         Function<? super Random, ? extends C> commands,
         @Nullable Function<? super Random, ? extends Q> queries,
-        @Nullable Supplier<? extends Function<? super C, ? extends R>> model) {
+        @Nullable Supplier<? extends BiFunction<? super C, Long, ? extends R>> model) {
 
     /** Returns the same service with other queries. */
     Service<C, Q, R> withQueries(final Function<? super Random, ? extends Q> newQueries) {
@@ -35,7 +36,7 @@ record Service<C, Q, R>(
     }
 
     /** Returns the same service with another model. */
-    Service<C, Q, R> withModel(final Supplier<? extends Function<? super C, ? extends R>> newModel) {
+    Service<C, Q, R> withModel(final Supplier<? extends BiFunction<? super C, Long, ? extends R>> newModel) {
         return new Service<>(machines, previous, codecs, isTyped, commands, queries, newModel);
     }
 

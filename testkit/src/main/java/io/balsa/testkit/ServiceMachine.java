@@ -1,11 +1,14 @@
 package io.balsa.testkit;
 
+import io.balsa.apply.StateImage;
+import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
@@ -17,6 +20,7 @@ import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.testkit.Replicas.Applied;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -62,7 +66,7 @@ class ServiceMachine implements SessionStateMachine {
     private long snapshotIndex;
     private long idleTimers;
 
-    private ServiceMachine(
+    ServiceMachine(
             final int nodeId,
             final boolean isPrevious,
             final StateMachine registers,
@@ -83,11 +87,20 @@ class ServiceMachine implements SessionStateMachine {
      * @param build number of the build; 0 if the node is not upgraded yet
      */
     static StateMachine create(
-            final int nodeId, final int build, final StateMachine registers, final Replicas<?, ?, ?> replicas) {
+            final int nodeId,
+            final int build,
+            final StateMachine registers,
+            final Disk disk,
+            final Replicas<?, ?, ?> replicas) {
         final Supplier<? extends StateMachine> previous =
                 build == 0 ? replicas.service().previous() : null;
         final boolean isPrevious = previous != null;
         final StateMachine machine = (previous == null ? replicas.service().machines() : previous).get();
+        if (machine instanceof DiskStateMachine onDisk) {
+            return machine instanceof TimedStateMachine
+                    ? new DiskServiceMachine.TimedOnDisk(nodeId, isPrevious, registers, onDisk, replicas, disk)
+                    : new DiskServiceMachine(nodeId, isPrevious, registers, onDisk, replicas, disk);
+        }
         return machine instanceof TimedStateMachine timed
                 ? new Timed(nodeId, isPrevious, registers, timed, replicas)
                 : new ServiceMachine(nodeId, isPrevious, registers, machine, replicas);
@@ -124,7 +137,7 @@ class ServiceMachine implements SessionStateMachine {
      * Notifies the service of a timer, or of the start or end of a session. If the service throws an exception, the run fails. A real node would
      * only log the exception.
      */
-    final void tell(final String what, final long id, final Runnable call) {
+    private void tell(final String what, final long id, final Runnable call) {
         replicas.check();
         try {
             call.run();
@@ -143,7 +156,7 @@ class ServiceMachine implements SessionStateMachine {
         replicas.check();
         appliedIndex = command.index();
         idleTimers = 0;
-        replicas.onApplied(appliedIndex, command.version(), applyToService(command));
+        replicas.onApplied(command, applyToService(command));
         events.restart(0);
         registers.apply(command, response);
     }
@@ -212,13 +225,7 @@ class ServiceMachine implements SessionStateMachine {
 
     @Override
     public StateSnapshot beginSnapshot() {
-        final UnsafeBuffer head = new UnsafeBuffer(new byte[HEAD_LENGTH]);
-        head.putLong(0, appliedIndex);
-        head.putLong(Long.BYTES, hash());
-        head.putLong(TIMERS_OFFSET, idleTimers);
-        head.putLong(EVENTS_OFFSET, events.hash());
-        head.putLong(BUILD_OFFSET, isPrevious ? 1 : 0);
-        head.putLong(CHANGED_TIMERS_OFFSET, timers.hash());
+        final UnsafeBuffer head = head(hash());
         final StateSnapshot state;
         try {
             state = machine.beginSnapshot();
@@ -233,14 +240,7 @@ class ServiceMachine implements SessionStateMachine {
 
     @Override
     public void loadSnapshot(final SnapshotSource source) {
-        registers.loadSnapshot(source);
-        final UnsafeBuffer head = new UnsafeBuffer(new byte[HEAD_LENGTH]);
-        source.read(head, 0, HEAD_LENGTH);
-        appliedIndex = head.getLong(0);
-        snapshotIndex = appliedIndex;
-        idleTimers = head.getLong(TIMERS_OFFSET);
-        events.restart(head.getLong(EVENTS_OFFSET));
-        timers.restart(head.getLong(CHANGED_TIMERS_OFFSET));
+        final UnsafeBuffer head = loadOwnImage(source);
         final boolean isOfPrevious = head.getLong(BUILD_OFFSET) != 0;
         try {
             machine.loadSnapshot(source);
@@ -258,9 +258,7 @@ class ServiceMachine implements SessionStateMachine {
                             + " snapshots of the other",
                     e);
         }
-        // Compare the hashes only if the same build wrote the snapshot: another build may save the same state in a
-        // different way.
-        if (isOfPrevious == isPrevious && hash() != head.getLong(Long.BYTES)) {
+        if (differsFrom(head)) {
             throw replicas.fail(
                     "the state differs after a snapshot was saved and loaded: node=" + nodeId + ", appliedIndex="
                             + appliedIndex
@@ -270,8 +268,46 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
+    private UnsafeBuffer head(final long stateHash) {
+        final UnsafeBuffer head = new UnsafeBuffer(new byte[HEAD_LENGTH]);
+        head.putLong(0, appliedIndex);
+        head.putLong(Long.BYTES, stateHash);
+        head.putLong(TIMERS_OFFSET, idleTimers);
+        head.putLong(EVENTS_OFFSET, events.hash());
+        head.putLong(BUILD_OFFSET, isPrevious ? 1 : 0);
+        head.putLong(CHANGED_TIMERS_OFFSET, timers.hash());
+        return head;
+    }
+
+    /** Returns the registers and the head: all state except that of the service. The length never changes. */
+    final byte[] ownImage(final long stateHash) {
+        final byte[] image = StateImage.of(registers);
+        return ByteBuffer.allocate(image.length + HEAD_LENGTH)
+                .put(image)
+                .put(head(stateHash).byteArray())
+                .array();
+    }
+
+    /** Loads the registers and the head, and returns the head. */
+    final UnsafeBuffer loadOwnImage(final SnapshotSource source) {
+        registers.loadSnapshot(source);
+        final UnsafeBuffer head = new UnsafeBuffer(new byte[HEAD_LENGTH]);
+        source.read(head, 0, HEAD_LENGTH);
+        appliedIndex = head.getLong(0);
+        snapshotIndex = appliedIndex;
+        idleTimers = head.getLong(TIMERS_OFFSET);
+        events.restart(head.getLong(EVENTS_OFFSET));
+        timers.restart(head.getLong(CHANGED_TIMERS_OFFSET));
+        return head;
+    }
+
+    /** Compares the state with the hash in a head of the same build. Another build may save the same state in a different way. */
+    final boolean differsFrom(final UnsafeBuffer head) {
+        return (head.getLong(BUILD_OFFSET) != 0) == isPrevious && hash() != head.getLong(Long.BYTES);
+    }
+
     /** Combines the full hash and the quick hash of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
-    private long hash() {
+    final long hash() {
         return machine.stateHash() + machine.quickHash();
     }
 
@@ -281,16 +317,33 @@ class ServiceMachine implements SessionStateMachine {
         registers.close();
     }
 
-    /** Counts an expired timer. Returns whether the service must be notified of this timer. The result is the same on all nodes. */
-    final boolean takesTimer() {
-        idleTimers++;
-        return idleTimers <= MOST_IDLE_TIMERS;
+    // The next four methods are for the subclasses that implement TimedStateMachine.
+
+    public final int timedSince() {
+        return timed().timedSince();
+    }
+
+    public final int timeStepMs() {
+        return timed().timeStepMs();
+    }
+
+    public final void useTimers(final Timers newTimers) {
+        timers.connect(newTimers);
+        timed().useTimers(timers);
+    }
+
+    public final void onTimer(final long timerId, final long expiryMs) {
+        if (++idleTimers <= MOST_IDLE_TIMERS) {
+            tell("a timer", timerId, () -> timed().onTimer(timerId, expiryMs));
+        }
+    }
+
+    private TimedStateMachine timed() {
+        return (TimedStateMachine) machine;
     }
 
     /** A machine that uses the clock of the cluster. */
     private static final class Timed extends ServiceMachine implements TimedStateMachine {
-        private final TimedStateMachine machine;
-
         private Timed(
                 final int nodeId,
                 final boolean isPrevious,
@@ -298,30 +351,6 @@ class ServiceMachine implements SessionStateMachine {
                 final TimedStateMachine machine,
                 final Replicas<?, ?, ?> replicas) {
             super(nodeId, isPrevious, registers, machine, replicas);
-            this.machine = machine;
-        }
-
-        @Override
-        public int timedSince() {
-            return machine.timedSince();
-        }
-
-        @Override
-        public int timeStepMs() {
-            return machine.timeStepMs();
-        }
-
-        @Override
-        public void useTimers(final Timers newTimers) {
-            super.timers.connect(newTimers);
-            machine.useTimers(super.timers);
-        }
-
-        @Override
-        public void onTimer(final long timerId, final long expiryMs) {
-            if (takesTimer()) {
-                tell("a timer", timerId, () -> machine.onTimer(timerId, expiryMs));
-            }
         }
     }
 

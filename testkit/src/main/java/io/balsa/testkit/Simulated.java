@@ -2,6 +2,7 @@ package io.balsa.testkit;
 
 import io.balsa.simulation.run.ServiceRun;
 import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.typed.Codecs;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>no command has a result, because all are rejected or throw an exception
  * </ul>
  *
+ * <p>A {@link DiskStateMachine} gets real, temporary folders. A crash loses the writes that it still has in memory, or takes its files back to
+ * an earlier moment. The run fails if the state after a restart or a restore is not that of the index which the state machine reports.
+ *
  * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. In separate
  * JVMs, static fields and this order can differ, and then the replicas can differ too. The simulation cannot find these differences.
  *
@@ -71,7 +76,7 @@ public final class Simulated<C, Q, R> {
     /**
      * Returns a cluster of a typed state machine.
      *
-     * @param machines creates a new state machine for each start of a node. If the node crashes, the machine is not closed
+     * @param machines creates a new state machine for each start of a node. If the node crashes, only a machine on disk is closed
      */
     public static <C, Q, R> Commands<C, Q, R> cluster(final Supplier<? extends TypedStateMachine<C, Q, R>> machines) {
         final Codecs<C, Q, R> codecs;
@@ -85,7 +90,7 @@ public final class Simulated<C, Q, R> {
     /**
      * Returns a cluster of a state machine that works with buffers.
      *
-     * @param machines creates a new state machine for each start of a node. If the node crashes, the machine is not closed
+     * @param machines creates a new state machine for each start of a node. If the node crashes, only a machine on disk is closed
      * @param codecs converts commands, queries and results into bytes; {@link Codecs#neededVersion} is not used
      */
     public static <C, Q, R> Commands<C, Q, R> cluster(
@@ -118,6 +123,17 @@ public final class Simulated<C, Q, R> {
      *     command must be rejected
      */
     public Simulated<C, Q, R> model(final Supplier<? extends Function<? super C, ? extends R>> model) {
+        return timedModel(() -> {
+            final Function<? super C, ? extends R> timeless = model.get();
+            return (command, timeMs) -> timeless.apply(command);
+        });
+    }
+
+    /**
+     * Adds a {@link #model} that also gets the {@linkplain io.balsa.statemachine.CommittedCommand#timeMs time} of each command. All timers up
+     * to that time have expired before the command.
+     */
+    public Simulated<C, Q, R> timedModel(final Supplier<? extends BiFunction<? super C, Long, ? extends R>> model) {
         return new Simulated<>(service.withModel(model), runs);
     }
 
@@ -130,11 +146,15 @@ public final class Simulated<C, Q, R> {
      * @param previous creates a state machine of the previous build, like the supplier in {@link #cluster}. A typed state machine may use its
      *     own copies of the command classes
      * @throws IllegalArgumentException if only the new build uses the clock of the cluster, and would start that clock while the previous
-     *     build still runs
+     *     build still runs; or if only one of the builds is a {@link DiskStateMachine}
      */
     public Simulated<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> previous) {
         try (StateMachine old = previous.get();
                 StateMachine next = service.machines().get()) {
+            if ((old instanceof DiskStateMachine) != (next instanceof DiskStateMachine)) {
+                throw new IllegalArgumentException(
+                        "only one of the builds keeps its state on disk, so the other could not load its snapshots; test each build alone");
+            }
             if (!(old instanceof TimedStateMachine)
                     && next instanceof TimedStateMachine timed
                     && timed.timedSince() <= old.commandVersion()) {
@@ -218,13 +238,13 @@ public final class Simulated<C, Q, R> {
     }
 
     private @Nullable AssertionError execute(final ServiceRun run, final boolean comparesAll) {
-        final Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll);
-        final AssertionError ofBalsa =
-                run.execute((nodeId, build, registers) -> ServiceMachine.create(nodeId, build, registers, replicas));
-        if (replicas.problem() != null) {
-            return replicas.problem();
+        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll)) {
+            final AssertionError ofBalsa = run.execute(replicas::newMachine);
+            if (replicas.problem() != null) {
+                return replicas.problem();
+            }
+            return ofBalsa == null ? replicas.end() : ofBalsa;
         }
-        return ofBalsa == null ? replicas.end() : ofBalsa;
     }
 
     /**
@@ -266,14 +286,13 @@ public final class Simulated<C, Q, R> {
                 .resolve("simulated")
                 .resolve(name.replace('$', '.') + "-" + run.seed() + ".html")
                 .toAbsolutePath();
-        final Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), true);
-        try {
+        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), true)) {
             run.writePage(
                     page,
                     name + ", seed " + run.seed(),
                     intro + "\nThis page shows the simulator's own commands in the log, such as w=5. Your state machine"
                             + " gets one of your commands in place of each of them, at the same log index.",
-                    (nodeId, build, registers) -> ServiceMachine.create(nodeId, build, registers, replicas));
+                    replicas::newMachine);
             return page.toString();
         } catch (final IOException e) {
             return "not written: " + e;

@@ -10,7 +10,9 @@ import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
@@ -22,6 +24,21 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** The test kit accepts a correct state machine, and finds the usual mistakes. */
 class SimulatedTest {
     private static final Pattern REPLAY = Pattern.compile("replay\\((\\d+)((?:, \\d+)*)\\)");
+
+    @Test
+    void shouldGiveAModelTheTimeOfEachCommand() {
+        final List<Long> timesMs = new ArrayList<>();
+
+        Simulated.cluster(Ticking::new)
+                .commands(random -> "a")
+                .timedModel(() -> (name, timeMs) -> {
+                    timesMs.add(timeMs);
+                    return (long) timesMs.size();
+                })
+                .replay(1);
+
+        assertThat(timesMs).isSorted().doesNotContain(0L).last().isNotEqualTo(timesMs.get(0));
+    }
 
     @Test
     void shouldAcceptACorrectStateMachine() {

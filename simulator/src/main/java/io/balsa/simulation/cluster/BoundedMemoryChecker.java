@@ -30,6 +30,9 @@ public final class BoundedMemoryChecker {
 
     private static final int OTHER_FILES = FILES_OF_ONE_KIND + UNFINISHED_FILES + PARTIAL_SNAPSHOTS;
 
+    /** Two files each: the state, their unfinished versions, and the checkpoints that are kept, being written or being received. */
+    private static final int STATE_FILES = 2 * (2 + SimSettings.SNAPSHOTS_RETAINED + 1 + PARTIAL_SNAPSHOTS);
+
     private final SimCluster cluster;
 
     public BoundedMemoryChecker(final SimCluster cluster) {
@@ -102,7 +105,7 @@ public final class BoundedMemoryChecker {
                 - snapshots;
         require(nodeId, "segments", segments, 2L * patience * machine.mostSegments());
         require(nodeId, "snapshots", snapshots, SimSettings.SNAPSHOTS_RETAINED);
-        require(nodeId, "other files", others, OTHER_FILES);
+        require(nodeId, "other files", others, OTHER_FILES + (cluster.settings().hasStateOnDisk() ? STATE_FILES : 0));
     }
 
     private static long count(final List<Path> files, final FileKind kind) {

@@ -1,11 +1,13 @@
 package io.balsa.simulation.cluster;
 
+import io.balsa.apply.disk.DiskState;
 import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageException;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.fault.FileKind;
 import io.balsa.statemachine.ApplyException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,12 @@ public record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
                 && root() instanceof SimDisk.Refused refused
                 && refused.refusal() != IoFault.ROOM
                 && isNeeded(FileKind.of(refused.path()), refused.refusal());
+    }
+
+    /** Returns whether a state machine could not use its own files. Even a full disk stops the node then. */
+    boolean isExcusedByState(final Path dataDirectory) {
+        return root() instanceof SimDisk.Refused refused
+                && refused.path().startsWith(dataDirectory.resolve(DiskState.FOLDER));
     }
 
     /** Returns whether a new node had no room to create its files. It has promised nothing yet, and cannot start without them. */

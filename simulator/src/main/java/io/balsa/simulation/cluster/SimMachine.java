@@ -1,5 +1,6 @@
 package io.balsa.simulation.cluster;
 
+import io.balsa.apply.JournaledMachine;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.ProtocolVersions;
@@ -205,7 +206,13 @@ public final class SimMachine implements RegisterMachine.Listener {
         final StateMachine registers =
                 new RegisterMachine(service == null ? build : 0, load.registers(), load::responseBytes, this);
         if (service != null) {
-            return service.create(nodeId, build, registers);
+            return service.create(nodeId, build, registers, disk);
+        }
+        if (cluster.settings().hasStateOnDisk()) {
+            return new JournaledMachine<>(
+                    new SessionMachine(
+                            new AlarmMachine(registers, 0), cluster.settings().maxSessions()),
+                    disk);
         }
         final StateMachine whole = load.stateBytes() == 0 ? registers : new BulkyMachine(registers, load.stateBytes());
         return cluster.settings().hasAlarms()
@@ -424,7 +431,9 @@ public final class SimMachine implements RegisterMachine.Listener {
             configure();
             reboot(Survival.ALL);
         } else if (!ending.isStorageFailure() || !damage.mend(reason)) {
-            if (!ending.isExcusedByDisk() && !ending.hadNoRoomToBegin(directory())) {
+            if (!ending.isExcusedByDisk()
+                    && !ending.isExcusedByState(dataDirectory())
+                    && !ending.hadNoRoomToBegin(directory())) {
                 throw new SimViolation(Ending.PROPERTY, "node=" + nodeId + " ends: " + reason, reason);
             }
             reboot(Survival.ANY);

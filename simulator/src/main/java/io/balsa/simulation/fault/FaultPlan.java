@@ -41,6 +41,7 @@ public final class FaultPlan {
     private boolean readsInAllModes;
     private boolean prefersALeader;
     private boolean isTyped;
+    private boolean keepsStateOnDisk;
     private boolean hasSmallDisks;
     private boolean losesMajorities;
     private boolean isOfALog;
@@ -167,6 +168,11 @@ public final class FaultPlan {
         return this;
     }
 
+    FaultPlan withStateOnDisk() {
+        keepsStateOnDisk = true;
+        return this;
+    }
+
     FaultPlan withTypedMachines() {
         isTyped = true;
         return this;
@@ -249,6 +255,7 @@ public final class FaultPlan {
         plan.readsInAllModes = readsInAllModes;
         plan.prefersALeader = prefersALeader;
         plan.isTyped = isTyped;
+        plan.keepsStateOnDisk = keepsStateOnDisk;
         plan.hasSmallDisks = hasSmallDisks;
         plan.losesMajorities = losesMajorities;
         plan.isOfALog = isOfALog;
@@ -314,7 +321,7 @@ public final class FaultPlan {
 
     /** Returns whether state machines run beside the duty cycle. Every plan does so with each thirteenth seed. */
     public boolean hasApplyThreads(final long seed) {
-        return hasApplyThreads || seed % 13 == 11;
+        return hasApplyThreads || seed % 13 == 11 || (keepsStateOnDisk && seed % 2 == 0);
     }
 
     /** Returns whether the only faults are stalls of apply threads, which must cause no election. */
@@ -350,6 +357,11 @@ public final class FaultPlan {
     /** Returns whether the nodes have priorities as leaders. */
     public boolean prefersALeader() {
         return prefersALeader;
+    }
+
+    /** Returns whether the state machines keep their own state in files. */
+    public boolean keepsStateOnDisk() {
+        return keepsStateOnDisk;
     }
 
     /** Returns whether the nodes run a typed state machine, and often compare their states. */
@@ -426,6 +438,7 @@ public final class FaultPlan {
         final List<FaultPlan> plans = all().stream()
                 .filter(plan -> !plan.sparesFollowers
                         && !plan.hasApplyThreads
+                        && !plan.keepsStateOnDisk
                         && !plan.movesNodes
                         && !plan.hasZones
                         && !plan.hasWitnesses

@@ -400,6 +400,26 @@ public final class FaultPlans {
                     .withReaders(1)
                     .withIdleTimes()
                     .withApplyThreads(),
+            new FaultPlan("state", 5)
+                    .with(CRASH, 0.6)
+                    .with(CRASH, COMMIT, 0.4)
+                    .with(CRASH, MEMBERSHIP_APPLIED, 0.3)
+                    .with(CRASH, SNAPSHOT_IN_PART, 0.5)
+                    .with(CRASH_IN_OPERATION, 0.5)
+                    .with(CRASH_IN_OPERATION, SNAPSHOT_INSTALLED, 1)
+                    .with(CRASH_LOOP, 0.1)
+                    .with(BLACKOUT, 0.2)
+                    .with(RESTART, 0.3)
+                    .with(ISOLATE, 0.5)
+                    .with(BREAK_CONNECTION, SNAPSHOT_IN_PART, 0.5)
+                    .with(SLOW_SYNC, LEADING, 0.3)
+                    .with(DISK_FULL, 0.2)
+                    .with(WIPE, 0.2)
+                    .with(MEMBERSHIP, 0.5)
+                    .with(TRANSFER, 0.3)
+                    .with(SNAPSHOT, 0.5)
+                    .withReaders(1)
+                    .withStateOnDisk(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

@@ -2,6 +2,7 @@ package io.balsa.simulation.liveness;
 
 import static io.balsa.simulation.SimViolation.require;
 
+import io.balsa.disk.Disk;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
@@ -35,7 +36,7 @@ public final class ComparisonChecker implements ServiceMachines {
     }
 
     @Override
-    public StateMachine create(final int nodeId, final int build, final StateMachine registers) {
+    public StateMachine create(final int nodeId, final int build, final StateMachine registers, final Disk disk) {
         final StateMachine typed = new TypedRegisters(registers, MOST_RESPONSE_BYTES);
         return wrongId == 0 ? typed : new ComparedMachine(typed, 0, nodeId == wrongId ? 0 : Long.MAX_VALUE);
     }

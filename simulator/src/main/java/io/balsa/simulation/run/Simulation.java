@@ -109,6 +109,9 @@ final class Simulation {
         if (comparisons != null) {
             cluster.host(comparisons);
         }
+        if (plan.keepsStateOnDisk()) {
+            cluster.settings().keepStateOnDisk();
+        }
         if (plan.hasSmallDisks()) {
             cluster.useSmallDisks();
         }

@@ -101,6 +101,7 @@ public final class SimSettings {
 
     private boolean hasListeners;
     private boolean hasSleep;
+    private boolean hasStateOnDisk;
     private boolean hasApplyThreads;
     private boolean hasReadModes;
     private boolean hasExceptions;
@@ -354,6 +355,16 @@ public final class SimSettings {
 
     public boolean hasApplyThreads() {
         return hasApplyThreads;
+    }
+
+    /** State machines keep their own state in files, and use timers and events. */
+    public void keepStateOnDisk() {
+        hasStateOnDisk = true;
+        isTimed = true;
+    }
+
+    public boolean hasStateOnDisk() {
+        return hasStateOnDisk;
     }
 
     public void useZones() {

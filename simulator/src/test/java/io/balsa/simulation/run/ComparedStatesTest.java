@@ -2,6 +2,7 @@ package io.balsa.simulation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.disk.Disk;
 import io.balsa.simulation.service.ComparedMachine;
 import io.balsa.simulation.service.ServiceMachines;
 import io.balsa.statemachine.StateMachine;
@@ -32,7 +33,7 @@ class ComparedStatesTest {
     /** @param wrongFrom index of the first command after which the state of one node is wrong */
     private record Compared(long wrongFrom) implements ServiceMachines {
         @Override
-        public StateMachine create(final int nodeId, final int build, final StateMachine registers) {
+        public StateMachine create(final int nodeId, final int build, final StateMachine registers, final Disk disk) {
             return new ComparedMachine(registers, build, nodeId == WRONG_NODE ? wrongFrom : Long.MAX_VALUE);
         }
 
