@@ -1,5 +1,6 @@
 package io.balsa.disk;
 
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -22,11 +23,26 @@ public final class WatchedDisk {
 
     /** Creates the disk. */
     public static Disk of(final Watcher watcher) {
+        return wrapping(file -> watched(file, watcher));
+    }
+
+    /** Creates a disk that watches only {@code force}. Its open files allocate nothing. */
+    public static Disk ofForces(final Watcher watcher) {
+        return wrapping(file -> new FilterFile(file) {
+            @Override
+            public void force() throws IOException {
+                watcher.before("force", file);
+                super.force();
+            }
+        });
+    }
+
+    private static Disk wrapping(final UnaryOperator<DiskFile> wrapper) {
         final FileDisk real = new FileDisk();
         return (Disk) Proxy.newProxyInstance(
                 Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
                     final Object result = invoke(method, real, arguments);
-                    return result instanceof DiskFile file ? watched(file, watcher) : result;
+                    return result instanceof DiskFile file ? wrapper.apply(file) : result;
                 });
     }
 

@@ -9,6 +9,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Allocation;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thoroughness;
@@ -54,7 +55,7 @@ class AdaptiveSyncTest {
                 .set(NodeSetting.SNAPSHOT_ENTRIES, 0)
                 .build();
         node = RaftNode.launch(
-                new MachineEnvironment(WatchedDisk.of(this::onDisk), this::readClock),
+                new MachineEnvironment(WatchedDisk.ofForces(this::onDisk), this::readClock),
                 config,
                 new Machine(),
                 FatalErrorPolicy.log());
@@ -137,6 +138,18 @@ class AdaptiveSyncTest {
         assertNoInlineSyncs(() -> reader.query(REQUEST));
     }
 
+    @Test
+    void shouldAllocateNoMemoryForInlineSyncs() throws Exception {
+        // A round spans several of the periods in which the node judges its load.
+        final long least = Allocation.leastBytesPerRound(node.status()::allocatedBytes, () -> {
+            for (int i = 0; i < 50; i++) {
+                writeUntil(() -> syncedBy.equals(MAIN));
+            }
+        });
+
+        assertThat(least).isZero();
+    }
+
     private void assertNoInlineSyncs(final Runnable betweenWrites) {
         for (int i = 0; i < 60; i++) {
             betweenWrites.run();
@@ -181,7 +194,7 @@ class AdaptiveSyncTest {
 
     private void onDisk(final String operation, final DiskFile file) throws IOException {
         final String thread = Thread.currentThread().getName();
-        if (!operation.equals("force") || !(thread.equals(MAIN) || thread.equals(SYNC))) {
+        if (!(thread.equals(MAIN) || thread.equals(SYNC))) {
             return;
         }
         syncedBy = thread;

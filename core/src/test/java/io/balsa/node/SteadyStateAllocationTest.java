@@ -3,17 +3,22 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a command allocates no memory on its whole way through three nodes, which run on one thread. */
+/** Checks that a command allocates no memory on its whole way through three nodes. */
 class SteadyStateAllocationTest {
     private static final int COMMANDS_PER_ROUND = 2_000;
     /**
@@ -26,9 +31,42 @@ class SteadyStateAllocationTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 4_096})
-    void shouldAllocateNoMemoryInSteadyState(final int stageCapacity) throws Exception {
-        assertNoAllocation(stageCapacity);
+    @CsvSource({"0,0", "4096,0", "0,1"})
+    void shouldAllocateNoMemoryInSteadyState(final int stageCapacity, final int applyThread) throws Exception {
+        assertNoAllocation(stageCapacity, applyThread);
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldAllocateNoMemoryOnAnyThreadWithAdaptiveSync(final int applyThread) throws Exception {
+        try (LocalCluster cluster =
+                        new LocalCluster(directory, 3, ThreadingMode.SHARED_ADAPTIVE_SYNC, config -> config.set(
+                                        NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+                                .set(NodeSetting.APPLY_THREAD, applyThread));
+                NumberClient client = new NumberClient(cluster.clientAddresses())) {
+            final LongSupplier bytes = () -> IntStream.rangeClosed(1, 3)
+                    .mapToLong(nodeId -> cluster.node(nodeId).status().allocatedBytes())
+                    .sum();
+
+            // A light load suits inline syncs, and a heavy load suits the sync thread.
+            final long least = Allocation.leastBytesPerRound(bytes, () -> {
+                send(client, 100, 1);
+                send(client, COMMANDS_PER_ROUND, 256);
+            });
+
+            assertThat(client.failedCount()).isZero();
+            assertThat(bytes.getAsLong()).isPositive();
+            assertThat(least).isZero();
+        }
+    }
+
+    private static void send(final NumberClient client, final int count, final int maxOutstanding) {
+        final int until = client.endedCount() + count;
+        Spin.until(() -> {
+            client.step(until, maxOutstanding);
+            return client.endedCount() == until;
+        });
     }
 
     /** Needs the flag that {@code docs/reference/guarantees.md} names for such a process. The build sets it. */
@@ -39,15 +77,16 @@ class SteadyStateAllocationTest {
             while (others.size() <= Byte.MAX_VALUE) {
                 others.add(SocketChannel.open());
             }
-            assertNoAllocation(0);
+            assertNoAllocation(0, 0);
         } finally {
             CloseHelper.closeAll(others);
         }
     }
 
-    private void assertNoAllocation(final int stageCapacity) throws Exception {
+    private void assertNoAllocation(final int stageCapacity, final int applyThread) throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> config.set(
                                 NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+                        .set(NodeSetting.APPLY_THREAD, applyThread)
                         .set(NodeSetting.STAGE_CAPACITY, stageCapacity));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             final long least = Allocation.leastBytesPerRound(() -> {

@@ -2,6 +2,7 @@ package io.balsa.testing;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.function.LongSupplier;
 
 /** Measures how much memory the calling thread allocates. */
 public final class Allocation {
@@ -29,11 +30,16 @@ public final class Allocation {
      * round would not be detected.
      */
     public static long leastBytesPerRound(final Round round) throws Exception {
+        return leastBytesPerRound(THREADS::getCurrentThreadAllocatedBytes, round);
+    }
+
+    /** Like {@link #leastBytesPerRound(Round)}, with a counter of the bytes that other threads have allocated. */
+    public static long leastBytesPerRound(final LongSupplier bytes, final Round round) throws Exception {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < MOST_ROUNDS && least > 0; i++) {
-            final long before = THREADS.getCurrentThreadAllocatedBytes();
+            final long before = bytes.getAsLong();
             round.run();
-            least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
+            least = Math.min(least, bytes.getAsLong() - before);
         }
         return least;
     }

@@ -1,0 +1,280 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ReadMode;
+import io.balsa.consensus.Role;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.statemachine.Timers;
+import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real nodes whose state machine on disk blocks in one kind of call. With {@code -Dbalsa.long=true}, it blocks for ten seconds. */
+@Thorough
+class ApplyThreadTest {
+    /** Longer than the longest election timeout. */
+    private static final long BLOCK_MS = Boolean.getBoolean("balsa.long") ? 10_000 : 1_000;
+    /** The commands of one burst do not fit into the ingress ring. */
+    private static final int BURST = 200;
+
+    private static final byte[] REQUEST = new byte[1000];
+
+    @TempDir
+    private Path directory;
+
+    private final Member[] members = LocalCluster.membersOnFreePorts(3);
+    private final List<RaftNode> nodes = new ArrayList<>();
+    private final CompletableFuture<Void> entered = new CompletableFuture<>();
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
+    private final BalsaClient client = BalsaClient.open(ClientConfig.builder()
+            .members(Arrays.stream(members).map(Member::clientAddress).collect(Collectors.joining(",")))
+            .requestTimeout(Duration.ofSeconds(30))
+            .build());
+    private volatile String slowCall = "";
+    private long stallMs = NodeSetting.APPLY_STALL_MS.defaultValue();
+
+    @AfterEach
+    void close() {
+        release.complete(null);
+        client.close();
+        nodes.forEach(RaftNode::close);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "query", "late", "timer", "write", "hash", "checkpoint", "finish"})
+    void shouldKeepTheLeaderDuringASlowCall(final String kind) {
+        final NodeStatus leader = start(3).status();
+        final long term = leader.term();
+        slowCall = kind + leader.leaderId();
+
+        final CompletableFuture<?> before = CompletableFuture.allOf(client.queryAsync(REQUEST), burst());
+        entered.join();
+        final CompletableFuture<?> during = burst();
+        block();
+        if (kind.equals("late") || kind.equals("finish")) {
+            during.join();
+        } else {
+            assertThat(during).isNotDone();
+            assertThat(leader.lastIndex() - leader.appliedIndex()).isLessThan(2 * BURST);
+        }
+        release.complete(null);
+
+        CompletableFuture.allOf(before, during).join();
+        assertThat(countIn(client.query(REQUEST))).isEqualTo(1 + 2 * BURST);
+        assertThat(nodes).allMatch(node -> node.status().term() == term);
+    }
+
+    @Test
+    void shouldCommitWithAFollowerThatRestoresSlowly() {
+        final RaftNode leader = start(2);
+        while (leader.status().firstIndex() <= 1) {
+            burst().join();
+        }
+        final long term = leader.status().term();
+        slowCall = "restore3";
+        final RaftNode late = launch(3);
+        entered.join();
+        Spin.until(() -> late.status().lastIndex() == leader.status().lastIndex());
+
+        nodes.get(2 - leader.config().nodeId()).close();
+        block();
+        burst().join();
+        release.complete(null);
+
+        Spin.until(() -> late.appliedIndex() == leader.appliedIndex());
+        assertThat(late.query(REQUEST, ReadMode.LOCAL).join()).isEqualTo(client.query(REQUEST));
+        assertThat(leader.status().term()).isEqualTo(term);
+    }
+
+    @Test
+    void shouldHandOverWhenACallHangs() {
+        stallMs = 500;
+        slowCall = "apply" + start(3).config().nodeId();
+
+        burst().join();
+
+        assertThat(entered).isDone();
+        assertThat(countIn(client.query(REQUEST))).isEqualTo(1 + BURST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "late"})
+    void shouldStopWhenAQueryMeetsADiskError(final String kind) throws InterruptedException {
+        final RaftNode leader = start(3);
+        release.completeExceptionally(new ApplyException("bad sector", new IOException()));
+        slowCall = kind + leader.config().nodeId();
+
+        assertThat(countIn(client.query(REQUEST))).isOne();
+
+        leader.awaitStop();
+        assertThat(leader.failure()).hasMessageContaining("bad sector");
+    }
+
+    private static void block() {
+        final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BLOCK_MS);
+        Spin.until(() -> System.nanoTime() - endNs > 0);
+    }
+
+    private CompletableFuture<?> burst() {
+        return CompletableFuture.allOf(
+                Stream.generate(() -> client.commandAsync(REQUEST)).limit(BURST).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static long countIn(final byte[] response) {
+        return new UnsafeBuffer(response).getLong(0);
+    }
+
+    /** Starts nodes, sends one command, and returns the leader. */
+    private RaftNode start(final int count) {
+        IntStream.rangeClosed(1, count).forEach(this::launch);
+        client.command(REQUEST);
+        return nodes.stream()
+                .filter(node -> node.status().role() == Role.LEADER)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private RaftNode launch(final int nodeId) {
+        final NodeConfig config = SmallNode.config()
+                .clusterId(42)
+                .nodeId(nodeId)
+                .members(members)
+                .dataDirectory(directory.resolve("node-" + nodeId))
+                .threadingMode(ThreadingMode.SHARED_ADAPTIVE_SYNC)
+                .set(NodeSetting.MAX_COMMAND_BYTES, 4 << 10)
+                .set(NodeSetting.INGRESS_RING_BYTES, 64 << 10)
+                .set(NodeSetting.SNAPSHOT_ENTRIES, BURST / 2)
+                .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
+                .set(NodeSetting.STATE_COMPARE_ENTRIES, BURST / 2)
+                .set(NodeSetting.APPLY_STALL_MS, stallMs)
+                .build();
+        nodes.add(RaftNode.launch(config, new Counter(nodeId), FatalErrorPolicy.log()));
+        return nodes.get(nodeId - 1);
+    }
+
+    /** Counts commands. Only its checkpoints are durable. */
+    private final class Counter implements DiskStateMachine, TimedStateMachine {
+        private final int nodeId;
+        private Timers timers;
+        private long count;
+        private long writtenIndex;
+        private byte[] lastRecord = {};
+
+        Counter(final int nodeId) {
+            this.nodeId = nodeId;
+        }
+
+        private void call(final String kind) {
+            if (slowCall.equals(kind + nodeId)) {
+                entered.complete(null);
+                release.join();
+            }
+        }
+
+        @Override
+        public void useTimers(final Timers clock) {
+            timers = clock;
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            call("apply");
+            count++;
+            timers.schedule(1, 0);
+        }
+
+        @Override
+        public void onTimer(final long timerId, final long expiryMs) {
+            call("timer");
+        }
+
+        @Override
+        public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+            call("query");
+            final long view = count;
+            response.later(task -> new Thread(task).start(), late -> {
+                call("late");
+                late.buffer().putLong(0, view);
+                late.length(Long.BYTES);
+            });
+        }
+
+        @Override
+        public long quickHash() {
+            call("hash");
+            return count;
+        }
+
+        @Override
+        public long open(final Path folder) {
+            return 0;
+        }
+
+        @Override
+        public void writeBatch(final long index, final DirectBuffer record, final int offset, final int length) {
+            call("write");
+            writtenIndex = index;
+            lastRecord = new byte[length];
+            record.getBytes(offset, lastRecord);
+        }
+
+        @Override
+        public byte[] readRecord(final long index) {
+            return writtenIndex == 0 || index > writtenIndex ? null : lastRecord;
+        }
+
+        @Override
+        public void deleteRecords(final long untilIndexExclusive) {}
+
+        @Override
+        public Checkpoint beginCheckpoint(final Path folder) throws IOException {
+            call("checkpoint");
+            final ByteBuffer state = ByteBuffer.allocate(2 * Long.BYTES + lastRecord.length);
+            Files.write(
+                    Files.createDirectory(folder).resolve("state"),
+                    state.putLong(writtenIndex).putLong(count).put(lastRecord).array());
+            return () -> call("finish");
+        }
+
+        @Override
+        public long restore(final Path checkpoint) throws IOException {
+            call("restore");
+            final ByteBuffer state = ByteBuffer.wrap(Files.readAllBytes(checkpoint.resolve("state")));
+            writtenIndex = state.getLong();
+            count = state.getLong();
+            lastRecord = new byte[state.remaining()];
+            state.get(lastRecord);
+            return writtenIndex;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
