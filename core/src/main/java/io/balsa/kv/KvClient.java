@@ -10,7 +10,6 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLockKeys;
-import io.balsa.kv.protocol.KvLogin;
 import io.balsa.kv.protocol.KvProbe;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
