@@ -6,6 +6,7 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.node.ThreadingMode;
 import java.util.stream.IntStream;
 
 /** Main class of the process of one node. */
@@ -23,6 +24,7 @@ final class BalsaNode {
                                 + ":" + setup.port(i, BalsaSystem.CLIENT_PORT)))
                         .toArray(Member[]::new))
                 .dataDirectory(setup.data(node))
+                .threadingMode(ThreadingMode.SHARED_ADAPTIVE_SYNC)
                 .set(
                         NodeSetting.MAX_CONNECTIONS,
                         Math.max(NodeSetting.MAX_CONNECTIONS.defaultValue(), 2L * setup.clients()))

@@ -5,7 +5,7 @@ import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import java.util.List;
 
-/** Balsa with its default settings, except that it keeps a shorter log. */
+/** Balsa with the default settings of its server, except that it keeps a shorter log. */
 public final class BalsaSystem implements PeerSystem {
     /** The name of this system on the command line. */
     public static final String NAME = "balsa";
