@@ -5,7 +5,7 @@ import java.io.IOException;
 /** The device is full, or the user's quota is used up. */
 public final class DiskFullException extends IOException {
     /** Creates the exception when a check finds too little free space. No write has failed yet. */
-    DiskFullException(final String message) {
+    public DiskFullException(final String message) {
         super(message);
     }
 

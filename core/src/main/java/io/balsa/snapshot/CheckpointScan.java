@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.BufferUtil;
@@ -66,9 +67,11 @@ public final class CheckpointScan implements AutoCloseable {
 
     private void findKnown(final SnapshotStore store, final Path previous, final int pieceLength) throws IOException {
         isKnownSuspect = store.visible().stream().noneMatch(file -> file.path().equals(previous));
-        for (final ListedFile file : store.filesListedIn(previous)) {
+        final List<ListedFile> listed = store.filesListedIn(previous);
+        final Path oldFolder = SnapshotNames.folderOf(previous, listed);
+        for (final ListedFile file : listed) {
             final Path path = paths.get(file.name());
-            final Path old = SnapshotNames.folderOf(previous).resolve(file.name());
+            final Path old = oldFolder.resolve(file.name());
             if (path != null && file.offsetOf(1) == pieceLength && disk.exists(old) && disk.isSameFile(path, old)) {
                 known.put(file.name(), file);
             }
@@ -128,12 +131,8 @@ public final class CheckpointScan implements AutoCloseable {
         return readBytes;
     }
 
-    List<ListedFile> files() {
-        return files;
-    }
-
-    Map<String, Path> paths() {
-        return paths;
+    SyncedFiles result() {
+        return new SyncedFiles(files, file -> Objects.requireNonNull(paths.get(file.name())));
     }
 
     @Override

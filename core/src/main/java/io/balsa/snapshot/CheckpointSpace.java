@@ -49,7 +49,7 @@ public final class CheckpointSpace {
         List<ListedFile> files = List.of();
         for (final SnapshotFile snapshot : snapshots) {
             files = store.filesListedIn(snapshot.path());
-            final Path folder = SnapshotNames.folderOf(snapshot.path());
+            final Path folder = SnapshotNames.folderOf(snapshot.path(), files);
             files.stream()
                     .filter(ListedFile::isShared)
                     .forEach(file -> byIdentity.merge(

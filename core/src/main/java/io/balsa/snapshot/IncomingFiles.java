@@ -2,6 +2,7 @@ package io.balsa.snapshot;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -42,7 +42,6 @@ final class IncomingFiles implements AutoCloseable {
     private final Path folder;
     private final List<ListedFile> files;
     private final ByteBuffer bytes;
-    private final Map<String, Path> paths = new TreeMap<>();
     private final Map<String, Path> ownByIdentity = new HashMap<>();
     private Stage stage = Stage.BEGINNING;
     private @Nullable DiskFile current;
@@ -61,7 +60,6 @@ final class IncomingFiles implements AutoCloseable {
         disk.createDirectories(folder);
         final Set<Path> unlisted = new TreeSet<>(disk.list(folder));
         for (final ListedFile file : files) {
-            paths.put(file.name(), wholePath(file));
             unlisted.remove(wholePath(file));
             unlisted.remove(partPath(file));
         }
@@ -69,10 +67,24 @@ final class IncomingFiles implements AutoCloseable {
             disk.delete(path);
         }
         for (final SnapshotFile own : store.visible()) {
-            for (final ListedFile file : store.filesListedIn(own.path())) {
-                ownByIdentity.put(
-                        file.identity(), SnapshotNames.folderOf(own.path()).resolve(file.name()));
-            }
+            final List<ListedFile> listed = store.filesListedIn(own.path());
+            final Path ownFolder = SnapshotNames.folderOf(own.path(), listed);
+            listed.forEach(file -> ownByIdentity.put(file.identity(), ownFolder.resolve(file.name())));
+        }
+        requireRoom();
+    }
+
+    /** Refuses a transfer that cannot fit. It would fill the disk again and again, and the state machine stops at a full disk. */
+    private void requireRoom() throws IOException {
+        final long missingBytes = files.stream()
+                        .filter(file -> !ownByIdentity.containsKey(file.identity()) || disk.exists(wholePath(file)))
+                        .mapToLong(ListedFile::length)
+                        .sum()
+                - store.folders().incomingBytes();
+        final long freeBytes = disk.freeBytes(folder).getAsLong();
+        if (missingBytes > freeBytes) {
+            throw new DiskFullException("no room for the files of a snapshot beside the current state: folder=" + folder
+                    + ", needed bytes=" + missingBytes + ", free bytes=" + freeBytes + "; make room on that disk");
         }
     }
 
@@ -90,9 +102,8 @@ final class IncomingFiles implements AutoCloseable {
         return position == files.size();
     }
 
-    /** Returns the complete files, by their names in the snapshot. */
-    Map<String, Path> paths() {
-        return paths;
+    SyncedFiles result() {
+        return new SyncedFiles(files, this::wholePath);
     }
 
     /** Stores the wanted piece, and returns false if it is damaged. */

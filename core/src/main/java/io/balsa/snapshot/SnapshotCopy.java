@@ -129,11 +129,12 @@ public final class SnapshotCopy {
                 return write(disk, reader, head, to, false, progress);
             }
             requireFree(disk, to);
+            final Path folder = SnapshotNames.folderOf(to, reader.files());
             try {
-                unpack(disk, reader, SnapshotNames.folderOf(to), progress);
+                unpack(disk, reader, folder, progress);
                 return write(disk, reader, head.withFiles(), to, false, progress);
             } catch (final RuntimeException e) {
-                delete(disk, SnapshotNames.folderOf(to));
+                delete(disk, folder);
                 throw e;
             }
         } catch (final IOException e) {

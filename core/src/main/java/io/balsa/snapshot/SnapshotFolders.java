@@ -1,10 +1,11 @@
 package io.balsa.snapshot;
 
 import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
 import io.balsa.disk.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 
 /**
  * Creates and deletes the folders in a {@link SnapshotStore}.
@@ -17,17 +18,34 @@ record SnapshotFolders(Disk disk, Path directory) {
         return directory.resolve("incoming");
     }
 
+    long incomingBytes() throws IOException {
+        long bytes = 0;
+        for (final Path path : disk.isDirectory(incoming()) ? disk.list(incoming()) : List.<Path>of()) {
+            try (DiskFile file = disk.openToRead(path)) {
+                bytes += file.size();
+            }
+        }
+        return bytes;
+    }
+
     /**
      * Creates the folder of a snapshot, and makes it durable. This must precede the publication of the snapshot. Otherwise a power cut could
      * leave a snapshot without files, after the log and the older snapshots were deleted.
-     *
-     * @param sources the synced files to link, by their names in the snapshot
      */
-    void fill(final Path folder, final Map<String, Path> sources) throws IOException {
-        delete(folder);
-        disk.createDirectories(folder);
-        for (final Map.Entry<String, Path> source : sources.entrySet()) {
-            disk.link(source.getValue(), folder.resolve(source.getKey()));
+    void fill(final Path snapshot, final SyncedFiles files) throws IOException {
+        final Path folder = SnapshotNames.folderOf(snapshot, files.list());
+        disk.createDirectory(folder);
+        disk.syncDirectory(directory);
+        for (final ListedFile file : files.list()) {
+            final Path source = files.places().apply(file);
+            final Path target = folder.resolve(file.name());
+            if (!disk.exists(target)) {
+                disk.link(source, target);
+            } else if (!disk.isSameFile(source, target)) {
+                // A damaged snapshot has the same list. Replace its file atomically, because the node may have no other
+                // snapshot.
+                disk.rename(source, target);
+            }
         }
         disk.syncDirectory(folder);
     }

@@ -54,6 +54,7 @@ public final class SnapshotInspector {
         try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
             found = reader.file();
             SnapshotNames.requireOurs(found, owner);
+            found = new SnapshotFile(file, found.head(), reader.packedLength());
             reader.verify(progress);
             return new SnapshotReport(file, found, null);
         } catch (final StorageException e) {

@@ -3,7 +3,11 @@ package io.balsa.snapshot;
 import io.balsa.disk.FileNumber;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * The names of the files in a {@link SnapshotStore}.
@@ -46,9 +50,24 @@ final class SnapshotNames {
         return name.substring(0, name.length() - SNAPSHOT.length());
     }
 
-    /** Returns the folder with the files that a snapshot lists. */
-    static Path folderOf(final Path snapshot) {
-        return snapshot.resolveSibling(nameOf(snapshot).split("\\.", 2)[0] + FILES);
+    /**
+     * Returns the folder with the files that a snapshot lists. Its name depends on the list. So a snapshot that replaces another one of the
+     * same index leaves the other's files alone until it is published.
+     */
+    static Path folderOf(final Path snapshot, final List<ListedFile> files) {
+        final String all = files.stream().map(ListedFile::identity).collect(Collectors.joining("/"));
+        final long hash =
+                UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.US_ASCII)).getLeastSignificantBits();
+        return snapshot.resolveSibling(folderPrefix(snapshot) + Long.toHexString(hash) + FILES);
+    }
+
+    /** Returns whether a folder has the index and the term of a snapshot. */
+    static boolean isFolderOf(final Path snapshot, final Path folder) {
+        return nameOf(folder).startsWith(folderPrefix(snapshot));
+    }
+
+    private static String folderPrefix(final Path snapshot) {
+        return nameOf(snapshot).split("\\.", 2)[0] + "-";
     }
 
     /** Checks that a file belongs to this cluster and has the right name. */

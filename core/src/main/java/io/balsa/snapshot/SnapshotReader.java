@@ -151,7 +151,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
 
     /** Returns the folder with the files of the snapshot. Only a snapshot in a data directory has one. */
     public Path folder() {
-        return SnapshotNames.folderOf(file.path());
+        return SnapshotNames.folderOf(file.path(), files());
     }
 
     /** Moves to the first byte after the list of files, if the snapshot has one. */
@@ -172,7 +172,9 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     OpenFiles openFiles() {
         if (openFiles == null) {
             final long length = description.length();
-            if (length == shape.fileLength()) {
+            if (!head().hasFiles()) {
+                openFiles = OpenFiles.packedIn(file, length, List.of());
+            } else if (length == shape.fileLength()) {
                 openFiles = OpenFiles.inFolder(disk, folder(), files());
             } else if (length == packedLength()) {
                 readPart(shape.endPart());

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,11 +117,6 @@ public final class SnapshotReceiver implements AutoCloseable {
         return wantedPart + (incoming == null ? 0 : incoming.wantedPiece());
     }
 
-    /** Returns whether the head has arrived, and announces files. */
-    public boolean hasFiles() {
-        return head != null && head.hasFiles();
-    }
-
     /** Returns whether the receiver examines files that this node already has. It accepts no part meanwhile. */
     public boolean isChecking() {
         return incoming != null && !incoming.isWaiting();
@@ -134,12 +128,21 @@ public final class SnapshotReceiver implements AutoCloseable {
         try {
             files.step();
             if (files.isComplete()) {
-                publish(Objects.requireNonNull(head), files.paths());
+                publish(Objects.requireNonNull(head), files.result());
             }
             return files.isComplete();
         } catch (final IOException e) {
             giveUp(e);
             throw e;
+        }
+    }
+
+    /** Returns the length of the files that this node has partly received, or 0 if they cannot be read. */
+    public long begunFileBytes() {
+        try {
+            return store.folders().incomingBytes();
+        } catch (final IOException e) {
+            return 0;
         }
     }
 
@@ -309,7 +312,7 @@ public final class SnapshotReceiver implements AutoCloseable {
             beginFiles(whole.path());
             return Received.ACCEPTED;
         }
-        publish(known, Map.of());
+        publish(known, SyncedFiles.NONE);
         return Received.COMPLETE;
     }
 
@@ -323,7 +326,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         incoming.step();
     }
 
-    private void publish(final SnapshotHead known, final Map<String, Path> listed) throws IOException {
+    private void publish(final SnapshotHead known, final SyncedFiles listed) throws IOException {
         final Path whole = opened().path();
         synchronized (store) {
             requireSameLog();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The result of {@link SnapshotInspector} for one file.
  *
  * @param file path of the file
- * @param found description of the snapshot, or null if it cannot be read
+ * @param found description of the snapshot, whose length includes its files, or null if it cannot be read
  * @param damage description of the problem, or null if the file is undamaged
  */
 public record SnapshotReport(

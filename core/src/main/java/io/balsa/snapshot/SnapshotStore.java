@@ -19,7 +19,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   snapshots/
  *     00000000000000004711-00000000000000000003.snapshot     complete; the name contains index and term
- *     00000000000000004711-00000000000000000003.files/       the files that this snapshot lists, if the state machine is on disk
+ *     00000000000000004711-00000000000000000003-....files/   the files that this snapshot lists, if the state machine is on disk
  *     00000000000000009000-00000000000000000003.checkpoint/  being filled by the state machine; deleted at the next start
  *     incoming/                                              files being received, see {@link IncomingFiles}
  *     00000000000000009000-00000000000000000003.unfinished   being written; deleted at the next start
@@ -356,10 +355,10 @@ public final class SnapshotStore {
     /** Deletes the folders whose snapshots do not exist. */
     synchronized void deleteUnlistedFolders() throws IOException {
         final List<Path> unlisted = filesOf(SnapshotNames.FILES);
-        filesOf(SNAPSHOT).forEach(file -> unlisted.remove(SnapshotNames.folderOf(file)));
+        filesOf(SNAPSHOT).forEach(file -> unlisted.removeIf(folder -> SnapshotNames.isFolderOf(file, folder)));
         final SnapshotReader reader = loading;
         if (reader != null && !reader.isClosed()) {
-            unlisted.remove(reader.folder());
+            unlisted.removeIf(folder -> SnapshotNames.isFolderOf(reader.file().path(), folder));
         }
         for (final Path folder : unlisted) {
             folders.delete(folder);
@@ -529,11 +528,10 @@ public final class SnapshotStore {
      * Renames a complete and synced file to its final name, and deletes older snapshots. If the store already has a newer snapshot, deletes
      * this file instead.
      *
-     * @param listed the synced files that the snapshot lists, by name
      * @return the newest snapshot
      */
     synchronized SnapshotFile publish(
-            final Path unfinished, final SnapshotHead head, final long length, final Map<String, Path> listed)
+            final Path unfinished, final SnapshotHead head, final long length, final SyncedFiles listed)
             throws IOException {
         final SnapshotFile newest = latest();
         if (newest != null && head.index() <= newest.head().index()) {
@@ -545,7 +543,7 @@ public final class SnapshotStore {
         final Path path = directory.resolve(name(head.index(), head.term()) + SNAPSHOT);
         final boolean replacesDamaged = disk.exists(path);
         if (head.hasFiles()) {
-            folders.fill(SnapshotNames.folderOf(path), listed);
+            folders.fill(path, listed);
         }
         disk.rename(unfinished, path);
         try {

@@ -7,7 +7,6 @@ import io.balsa.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Map;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -43,7 +42,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
     private final UnsafeBuffer chunk;
     private final FrameChecksum checksum = new FrameChecksum();
     private final ChecksumChain chain = new ChecksumChain();
-    private Map<String, Path> listed = Map.of();
+    private SyncedFiles listed = SyncedFiles.NONE;
     private int chunkCount;
     private int used = ChunkLayout.HEADER_LENGTH;
     private long contentLength;
@@ -89,8 +88,8 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
 
     /** Writes the list of a checkpoint's files, which must be the first content of a snapshot with files. */
     public void list(final CheckpointScan checkpoint) throws IOException {
-        FileList.write(checkpoint.files(), this);
-        listed = checkpoint.paths();
+        listed = checkpoint.result();
+        FileList.write(listed.list(), this);
     }
 
     /** Returns the length of the state that was written so far, in bytes. */

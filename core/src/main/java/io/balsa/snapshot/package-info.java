@@ -1,5 +1,5 @@
 /**
- * Snapshots. A snapshot is one file with the whole state at one log index. It replaces the log up to this index (Raft paper, section 7).
+ * Snapshots. A snapshot contains the whole state at one log index. It replaces the log up to this index (Raft paper, section 7).
  *
  * <pre>
  *   SnapshotStore       manages the snapshots in the directory
@@ -44,6 +44,21 @@
  * <p>All copies of the file have the same bytes on all nodes. So any node that has the file can send its parts exactly as they are on disk.
  * The receiver checks the original checksums. The head names the node that created the file. A node accepts files from all nodes of its
  * cluster.
+ *
+ * <h2>Snapshots with files</h2>
+ *
+ * <p>The state of a state machine on disk is a <em>checkpoint</em>: files that never change. The content of its snapshot begins with a
+ * {@code FileList}, which has a checksum for each <em>piece</em> of each file. In a data directory, the files are hard links in a folder beside
+ * the snapshot. In a transfer, their pieces are the parts after the end record. A backup is <em>packed</em> into one file:
+ *
+ * <pre>
+ *   +------+--------+-----+--------+-- ... --+--------+-----------+
+ *   | head | chunks | end | file 1 |         | file n | end again |
+ *   +------+--------+-----+--------+-- ... --+--------+-----------+
+ * </pre>
+ *
+ * <p>{@code CheckpointScan} or {@code IncomingFiles} syncs the files. {@code SnapshotFolders} links them into the folder and syncs it. Only then
+ * does the snapshot get its name. A folder without a snapshot is deleted.
  *
  * <h2>Atomic changes</h2>
  *

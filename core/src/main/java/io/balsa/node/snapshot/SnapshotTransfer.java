@@ -60,6 +60,13 @@ final class SnapshotTransfer implements Agent {
     private static final int STALL_FACTOR = 4;
 
     private static final int PATIENCE = 8;
+    /**
+     * Received files of this length allow one more unanswered request, up to {@link #MOST_EXTRA_PATIENCE}. A short pause of their sender must
+     * not cost the work of minutes.
+     */
+    private static final long BYTES_PER_PATIENCE = 8 << 20;
+
+    private static final int MOST_EXTRA_PATIENCE = 240;
     /** Number of ticks to wait after a disk error. */
     private static final int REST_TICKS = 200;
 
@@ -87,6 +94,9 @@ final class SnapshotTransfer implements Agent {
     private long tickNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
+    /** The member whose files this node had partly received at the last offer, or 0. */
+    private int writerId;
+
     /** Number of ticks since the last message from the member that should send the parts, or since the end of the last transfer. */
     private int silentTicks;
 
@@ -304,7 +314,7 @@ final class SnapshotTransfer implements Agent {
     }
 
     private int firstToAsk(final int leaderId) throws IOException {
-        final int writerId = receiver.writerOfBegunFiles();
+        writerId = receiver.writerOfBegunFiles();
         if (writerId != 0 && writerId != nodeId && Arrays.stream(nodeIds.get()).anyMatch(id -> id == writerId)) {
             return writerId;
         }
@@ -348,7 +358,11 @@ final class SnapshotTransfer implements Agent {
             return;
         }
         if (other.index() >= leastIndex && !other.equals(asked)) {
-            if (receiver.hasFiles() && other.writer() == asked.writer() && other.index() > asked.index()) {
+            final boolean sharesFiles = other.writer() == asked.writer()
+                    ? other.index() > asked.index() && receiver.begunFileBytes() > 0
+                    : from == writerId && receiver.wantedPart() == 0;
+            if (sharesFiles) {
+                writerId = 0;
                 begin(other, from);
                 return;
             }
@@ -459,9 +473,10 @@ final class SnapshotTransfer implements Agent {
         if (id == null) {
             return;
         }
-        final boolean noMemberSendsIt = ++unanswered > Math.max(PATIENCE, nodeIds.get().length);
+        final long extra = Math.min(MOST_EXTRA_PATIENCE, receiver.begunFileBytes() / BYTES_PER_PATIENCE);
+        final boolean noMemberSendsIt = ++unanswered > extra + Math.max(PATIENCE, nodeIds.get().length);
         final SnapshotId other = instead;
-        if (other != null && (noMemberSendsIt || receiver.wantedPart() == 0)) {
+        if (other != null && (noMemberSendsIt || (receiver.wantedPart() == 0 && unanswered > extra))) {
             unanswered = noMemberSendsIt ? 0 : unanswered;
             begin(other, insteadAt);
         } else if (noMemberSendsIt) {

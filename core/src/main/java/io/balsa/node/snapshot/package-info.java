@@ -10,6 +10,7 @@
  *                     -- received file ---->  SnapshotLoader      loads it
  *                     -- full disk -------->  OldSnapshots        deletes all except the newest
  *                     <---- free space -----  SnapshotSpace       limits the log, so that the next snapshot fits
+ *                     <---- snapshot due ---  StaleFiles          limits the files that only checkpoints use
  *   SnapshotExchange  -- SnapshotRing ----->  SnapshotTransfer    sends and receives files
  *                     <---- SnapshotRing ---  PartRequests        decides when to request which parts
  *   SnapshotRequests  -- requests --------->  SnapshotReads       reads parts of files for clients
@@ -22,6 +23,7 @@
  *
  * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has already deleted. The follower
  * requests the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.
+ * For a state on disk, {@code CatchUps} keeps the log until the follower has caught up.
  *
  * <p><b>Sending.</b> A client can request a snapshot, too. That snapshot includes all earlier acknowledged commands
  * ({@link io.balsa.node.snapshot.SnapshotRequests}). Backups are made in this way.

@@ -15,6 +15,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotKeeper.Installation;
+import io.balsa.snapshot.Checkpoints;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotId;
@@ -99,6 +100,16 @@ class SnapshotExchangeTest {
         public void close() {
             connected = false;
         }
+    }
+
+    @Test
+    void shouldKnowAMemberThatCannotReceiveFiles() throws IOException {
+        connect(Installation.DONE);
+        Checkpoints.take(store, 10, "a");
+        queue.version = Feature.SNAPSHOT_FILES.sinceVersion() - 1;
+        assertThat(exchange.isTooOld(PEER)).isTrue();
+        queue.version++;
+        assertThat(exchange.isTooOld(PEER)).isFalse();
     }
 
     /** The first release would refuse the file, and be offered it again at once. */

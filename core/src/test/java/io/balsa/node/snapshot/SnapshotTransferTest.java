@@ -11,6 +11,7 @@ import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.snapshot.Checkpoints;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
@@ -496,6 +497,51 @@ class SnapshotTransferTest {
 
         runUntilEnded();
         assertThat(peer(3).ends).containsExactly("RECEIVED 100");
+    }
+
+    @Test
+    void shouldResumeFilesAfterABreakEvenIfTheSenderHasDeletedThem() throws IOException {
+        receiveSomeParts(checkpoint(1, 100, "a", "b", "c"));
+        checkpoint(1, 120, "d");
+
+        assertThat(offerAndRun(checkpoint(1, 140, "e"))).containsExactly("RECEIVED 100");
+        assertThat(served).hasSizeLessThan(2 * Checkpoints.PIECES);
+    }
+
+    @Test
+    void shouldStayWithTheWriterOfItsFilesWhenLeaderAndSnapshotChange() throws IOException {
+        receiveSomeParts(checkpoint(1, 100, "a", "b", "c"));
+        checkpoint(1, 120, "a", "b", "c");
+
+        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b", "c"), 110, 0);
+        runUntilEnded();
+
+        assertThat(peer(3).ends).containsExactly("RECEIVED 120");
+        assertThat(served).hasSizeLessThan(3 * Checkpoints.PIECES);
+    }
+
+    @Test
+    void shouldTakeTheFilesOfAnotherMemberWhenTheirWriterIsLost() throws IOException {
+        receiveSomeParts(checkpoint(1, 100, "a", "b", "c"));
+        awayId = 1;
+
+        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b"), 100, 0);
+        runUntilEnded();
+
+        assertThat(peer(3).ends).containsExactly("RECEIVED 130");
+        assertThat(peer(3).disk.list(Checkpoints.verifiedFolder(peer(3).store))).hasSize(2);
+    }
+
+    @Test
+    void shouldSendFilesOnceAndWithinTheBandwidth() throws IOException {
+        offerAndRun(checkpoint(1, 100, "a", "b", "c"));
+
+        assertThat(served).hasSize(3 + 3 * Checkpoints.PIECES);
+        assertThat(3e9 * Checkpoints.TABLE_LENGTH / nowNs).isLessThan(1 << 20);
+    }
+
+    private SnapshotId checkpoint(final int nodeId, final long index, final String... tables) throws IOException {
+        return Checkpoints.take(peer(nodeId).store, index, tables).id();
     }
 
     /** The connection breaks during the transfer, and both nodes forget the requests. */
