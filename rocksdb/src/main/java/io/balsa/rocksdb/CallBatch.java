@@ -1,12 +1,14 @@
 package io.balsa.rocksdb;
 
 import io.balsa.statemachine.Events;
+import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Snapshot;
 
 /** Makes each call of the service atomic. The database can undo writes. Timers and events cannot be undone, so they wait for the end of the call. */
 final class CallBatch implements Batch {
@@ -43,6 +45,23 @@ final class CallBatch implements Batch {
         }
     }
 
+    void later(final ResponseWriter response, final BiConsumer<StateReader, ResponseWriter> answer) {
+        final Database open = database();
+        if (open.hasUnwrittenChanges()) {
+            // A snapshot of RocksDB would lack these changes. They exist only in the middle of a batch.
+            answer.accept(this, response);
+            return;
+        }
+        final long timeMs = timeMs();
+        open.parallelReads().answer(response, (snapshot, late) -> {
+            try {
+                answer.accept(new View(open, snapshot, timeMs), late);
+            } finally {
+                open.checkIntact();
+            }
+        });
+    }
+
     void begin() {
         isChanging = true;
     }
@@ -71,12 +90,7 @@ final class CallBatch implements Batch {
     @Override
     public List<Map.Entry<byte[], byte[]>> scan(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        if (limit < 0) {
-            throw new IllegalArgumentException("the limit of a scan is negative: limit=" + limit);
-        }
-        final List<Map.Entry<byte[], byte[]>> found = new ArrayList<>();
-        database().scan(from, untilExclusive, limit, (key, value) -> found.add(Map.entry(key, value)));
-        return found;
+        return database().scan(null, from, untilExclusive, limit);
     }
 
     @Override
@@ -115,8 +129,8 @@ final class CallBatch implements Batch {
             throw new IllegalArgumentException(
                     "the event is too long: length=" + event.length + ", max=" + Events.MAX_LENGTH);
         }
-        final UnsafeBuffer copy = new UnsafeBuffer(event.clone());
-        effects.add(() -> target.send(sessionId, copy, 0, copy.capacity()));
+        final byte[] copy = event.clone();
+        effects.add(() -> target.send(sessionId, copy));
     }
 
     private <T> T declared(final @Nullable T service, final String type) {
@@ -132,6 +146,19 @@ final class CallBatch implements Batch {
         if (!isChanging) {
             throw new IllegalStateException(
                     "only a command, a timer or a session callback may change the state; do not keep the batch");
+        }
+    }
+
+    private record View(Database database, Snapshot snapshot, long timeMs) implements StateReader {
+        @Override
+        public byte @Nullable [] get(final byte[] key) {
+            return database.get(snapshot, key);
+        }
+
+        @Override
+        public List<Map.Entry<byte[], byte[]>> scan(
+                final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
+            return database.scan(snapshot, from, untilExclusive, limit);
         }
     }
 }

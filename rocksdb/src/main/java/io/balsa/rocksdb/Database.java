@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
@@ -21,13 +22,14 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 
 /**
  * An open database with the changes that are not written yet. The documentation of the package shows its keys.
  *
- * <p>The first error of RocksDB is final: nothing is read or written afterwards. Threading: one thread at a time.
+ * <p>The first error of RocksDB is final: nothing is read or written afterwards. Threading: one thread at a time, except for reads of a snapshot.
  */
 final class Database {
     static final byte[] HEAD_KEY = {};
@@ -38,6 +40,9 @@ final class Database {
     /** The check for errors of background threads takes a lock of the database, so not every write makes it. */
     private static final int WRITES_PER_CHECK = 64;
 
+    private static final int HASH_OFFSET = Long.BYTES;
+    private static final int VERSION_OFFSET = HASH_OFFSET + Long.BYTES;
+
     private final Path folder;
     private final DatabaseOptions options;
     private final RocksDB rocks;
@@ -46,8 +51,9 @@ final class Database {
     private final ReadOptions reading;
     private final WriteOptions writing;
     private final WriteBatchWithIndex unwritten;
+    private final ParallelReads parallelReads;
     private final CRC32C checksum = new CRC32C();
-    private final ByteBuffer head = ByteBuffer.allocate(2 * Long.BYTES);
+    private final ByteBuffer head = ByteBuffer.allocate(VERSION_OFFSET + Integer.BYTES);
     private final ByteBuffer recordKey = ByteBuffer.allocateDirect(Long.BYTES);
     private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 12);
 
@@ -58,7 +64,7 @@ final class Database {
     private boolean hasSavePoint;
     private long hashAtSavePoint;
     private @Nullable LinkedCheckpoint checkpoint;
-    private @Nullable ApplyException failure;
+    private volatile @Nullable ApplyException failure;
 
     /** Opens or creates the database, which then owns the options. */
     Database(final Path folder, final DatabaseOptions options) throws IOException {
@@ -79,16 +85,34 @@ final class Database {
         reading = new ReadOptions();
         writing = new WriteOptions().setDisableWAL(true);
         unwritten = new WriteBatchWithIndex(true);
+        parallelReads = new ParallelReads(rocks);
         index = head.getLong(0);
-        changesHash = head.getLong(Long.BYTES);
+        changesHash = head.getLong(HASH_OFFSET);
     }
 
     long index() {
         return index;
     }
 
-    long changesHash() {
-        return changesHash;
+    /** Returns the hash of the changes in a command version, or 0 before its first command. */
+    long changesHash(final int version) {
+        return version == head.getInt(VERSION_OFFSET) ? changesHash : 0;
+    }
+
+    /** Restarts the hash with each version. Before that, nodes may have run different builds, or have migrated at different indexes. */
+    void afterCommand(final int version) {
+        if (version != head.getInt(VERSION_OFFSET)) {
+            head.putInt(VERSION_OFFSET, version);
+            changesHash = 0;
+        }
+    }
+
+    boolean hasUnwrittenChanges() {
+        return unwritten.count() > 0;
+    }
+
+    ParallelReads parallelReads() {
+        return parallelReads;
     }
 
     byte @Nullable [] get(final byte[] key) {
@@ -100,7 +124,30 @@ final class Database {
         }
     }
 
-    void scan(
+    byte @Nullable [] get(final Snapshot snapshot, final byte[] key) {
+        try (ReadOptions earlier = new ReadOptions().setSnapshot(snapshot)) {
+            return rocks.get(earlier, key);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
+    }
+
+    /** Reads a range of a snapshot, or of the current state for null. */
+    List<Map.Entry<byte[], byte[]>> scan(
+            final @Nullable Snapshot snapshot,
+            final byte[] from,
+            final byte @Nullable [] untilExclusive,
+            final int limit) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("the limit of a scan is negative: limit=" + limit);
+        }
+        final List<Map.Entry<byte[], byte[]>> found = new ArrayList<>();
+        scan(snapshot, from, untilExclusive, limit, (key, value) -> found.add(Map.entry(key, value)));
+        return found;
+    }
+
+    private void scan(
+            final @Nullable Snapshot snapshot,
             final byte[] from,
             final byte @Nullable [] until,
             final long limit,
@@ -111,7 +158,9 @@ final class Database {
         }
         try (Slice end = until == null ? null : new Slice(until);
                 ReadOptions range = end == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(end);
-                RocksIterator keys = unwritten.newIteratorWithBase(ofService, rocks.newIterator(range), range)) {
+                RocksIterator keys = snapshot == null
+                        ? unwritten.newIteratorWithBase(ofService, rocks.newIterator(range), range)
+                        : rocks.newIterator(range.setSnapshot(snapshot))) {
             long count = 0;
             for (keys.seek(from); keys.isValid(); keys.next()) {
                 found.accept(keys.key(), keys.value());
@@ -195,7 +244,7 @@ final class Database {
             unwritten.put(
                     ofNode,
                     HEAD_KEY,
-                    head.putLong(0, newIndex).putLong(Long.BYTES, changesHash).array());
+                    head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array());
             rocks.write(writing, unwritten);
         } catch (final RocksDBException e) {
             throw fail(e);
@@ -239,7 +288,7 @@ final class Database {
     /** Returns a hash of all keys and values. */
     long contentHash() {
         final long[] hash = {StateHash.SEED};
-        scan(new byte[0], null, Long.MAX_VALUE, (key, value) -> hash[0] = mix(mix(hash[0], key), value));
+        scan(null, new byte[0], null, Long.MAX_VALUE, (key, value) -> hash[0] = mix(mix(hash[0], key), value));
         return hash[0];
     }
 
@@ -258,6 +307,7 @@ final class Database {
 
     /** Closes the database, and discards unwritten changes. A flush makes the next start faster. */
     void close(final boolean flushes) {
+        parallelReads.close();
         cancelCheckpoint();
         try {
             if (flushes && failure == null) {
@@ -289,13 +339,15 @@ final class Database {
     }
 
     private ApplyException fail(final RocksDBException cause) {
-        failure = new ApplyException(describe(cause), cause);
+        failure = new ApplyException(
+                describe(cause) + "; free or repair the disk, and restart the node."
+                        + " If a file is damaged, replace this node",
+                cause);
         return failure;
     }
 
     private String describe(final RocksDBException cause) {
-        return "RocksDB failed: folder=" + folder + ", cause=" + cause.getMessage()
-                + "; free or repair the disk, and restart the node. If a file is damaged, replace the data of this node";
+        return "RocksDB failed: folder=" + folder + ", cause=" + cause.getMessage();
     }
 
     private static byte[] keyOf(final long index) {

@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.Events;
@@ -11,6 +12,7 @@ import io.balsa.statemachine.Timers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
@@ -34,6 +36,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     private final long memoryBytes;
     private @Nullable Path stateFolder;
+    private @Nullable DiskReserve reserve;
 
     /** Creates a state machine with 256 MiB for the cache and the write buffers. */
     protected RocksStateMachine() {
@@ -70,6 +73,17 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     protected void onSessionClosed(final long sessionId, final SessionEnd reason, final Batch batch) {}
 
     /**
+     * Takes over the snapshot of an earlier build that kept its state in memory. The database is empty. Must read all bytes. By default, the
+     * node refuses such a snapshot.
+     *
+     * <p>Raise {@link #commandVersion} in the build that moves to RocksDB, because its hashes differ from those of the earlier build.
+     */
+    protected void migrate(final SnapshotSource snapshot, final Batch batch) {
+        throw new UnsupportedOperationException("the snapshot comes from a state machine in memory: class="
+                + getClass().getName() + "; override migrate to take it over");
+    }
+
+    /**
      * Changes the settings of RocksDB, each time the database is opened. The default changes nothing. Do not set a comparator, other folders,
      * or anything that drops keys, such as a compaction filter. The settings that recovery needs are applied afterwards.
      *
@@ -77,7 +91,15 @@ public abstract class RocksStateMachine implements DiskStateMachine {
      */
     protected void configure(final Options options) {}
 
-    /** Returns the state for other callbacks of the node, such as {@link #checkAdministrator}. Other threads must not use it. */
+    /**
+     * Answers a query on one of eight reader threads, so that its disk reads delay neither commands nor other queries. Call this once, as the last
+     * step of a query, and copy the bytes of the query first. The answer sees the state of this moment, so it is linearizable.
+     */
+    protected final void later(final ResponseWriter response, final BiConsumer<StateReader, ResponseWriter> answer) {
+        calls.later(response, answer);
+    }
+
+    /** Returns the state for other callbacks of the node. Keep reads in {@link #canTake} and {@link #checkAdministrator} rare: they delay heartbeats. */
     protected final StateReader state() {
         return calls;
     }
@@ -88,6 +110,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         try {
             apply(command, calls, response);
             calls.commit();
+            calls.database().afterCommand(command.version());
         } finally {
             calls.end();
         }
@@ -128,6 +151,11 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         atomically(() -> onSessionClosed(sessionId, reason, calls));
     }
 
+    @Override
+    public final void loadSnapshot(final SnapshotSource source) {
+        atomically(() -> migrate(source, calls));
+    }
+
     private void atomically(final Runnable call) {
         calls.begin();
         try {
@@ -138,11 +166,19 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         }
     }
 
-    /** Returns a hash of all puts and deletes so far, in any order. A build that writes other bytes needs a higher {@link #commandVersion}. */
+    /**
+     * Rejects commands while the disk has less than 2 GiB and less than a tenth free. Override this method to accept commands that delete data.
+     */
+    @Override
+    public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+        return reserve == null || reserve.isIntact(System.nanoTime());
+    }
+
+    /** Returns a hash of the puts and deletes in this {@link #commandVersion}, in any order. A build that writes other bytes needs a higher version. */
     @Override
     public long quickHash() {
         // With 0, the node would call stateHash.
-        return calls.database().changesHash() | 1;
+        return calls.database().changesHash(commandVersion()) | 1;
     }
 
     /** Returns a hash of all keys and values. It reads the whole database, so it is meant for tests. */
@@ -156,6 +192,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         DatabaseFiles.loadLibrary();
         calls.use(new Database(folder, new DatabaseOptions(memoryBytes, this::configure)));
         stateFolder = folder;
+        reserve = new DiskReserve(folder.toFile(), System.nanoTime());
         return calls.database().index();
     }
 

@@ -31,6 +31,11 @@ public abstract class TypedRocksStateMachine<C, Q, R> extends RocksStateMachine 
     /** Answers a query. */
     protected abstract R query(Q query, StateReader state);
 
+    /** Returns whether a query runs on a reader thread, see {@link #later}. Choose this for scans, and for keys that are rarely in the cache. */
+    protected boolean isSlow(final Q query) {
+        return false;
+    }
+
     @Override
     protected final void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
         TypedStateMachine.super.apply(command, response);
@@ -48,7 +53,22 @@ public abstract class TypedRocksStateMachine<C, Q, R> extends RocksStateMachine 
             final int length,
             final StateReader state,
             final ResponseWriter response) {
-        TypedStateMachine.super.query(query, offset, length, response);
+        final byte[] bytes = new byte[length];
+        query.getBytes(offset, bytes);
+        final Q decoded = codecs().queries().decode(bytes);
+        if (isSlow(decoded)) {
+            later(response, (view, late) -> answer(decoded, view, late));
+        } else {
+            answer(decoded, state, response);
+        }
+    }
+
+    private void answer(final Q query, final StateReader state, final ResponseWriter response) {
+        final byte[] result = codecs().results().encode(query(query, state));
+        if (result.length <= response.capacity()) {
+            response.buffer().putBytes(0, result);
+        }
+        response.length(result.length);
     }
 
     @Override
@@ -65,7 +85,6 @@ public abstract class TypedRocksStateMachine<C, Q, R> extends RocksStateMachine 
     /** Not supported: the node restores checkpoints instead. */
     @Override
     public final void load(final byte[] state) {
-        throw new UnsupportedOperationException(
-                "a state in RocksDB cannot load the snapshot of a state in memory; copy the data with commands");
+        throw new UnsupportedOperationException("a state in RocksDB is restored from a checkpoint");
     }
 }

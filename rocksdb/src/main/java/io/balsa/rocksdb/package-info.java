@@ -7,7 +7,7 @@
  * <pre>
  *   column family   key             value
  *   default         the service's   the service's
- *   balsa           (empty)         the head: applied index (int64), sum of the hashes of all changes (int64)
+ *   balsa           (empty)         the head: applied index (int64), sum of the hashes of the changes (int64), their command version (int32)
  *   balsa           index (int64)   the node's record of the batch that ends at this index
  * </pre>
  *

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.management.ThreadMXBean;
+import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
@@ -132,6 +133,49 @@ class RocksStateMachineTest {
         machine.run(command);
 
         assertThat(calls).containsExactly("schedule", "send", "cancel");
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void shouldAnswerLaterFromTheStateOfTheQuery() {
+        final List<Consumer<ResponseWriter>> open = new ArrayList<>();
+        final ResponseWriter response = (ResponseWriter) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ResponseWriter.class},
+                (proxy, method, arguments) -> open.add((Consumer<ResponseWriter>) arguments[1]));
+        final List<byte[]> seen = new ArrayList<>();
+        put(1, KEY);
+
+        machine.later(
+                response,
+                (state, late) -> seen.addAll(
+                        List.of(state.get(KEY), state.scan(KEY, null, 1).get(0).getValue())));
+        machine.run(batch -> batch.delete(KEY));
+        machine.later(response, (state, late) -> seen.add(state.get(KEY)));
+        write(2);
+        open.forEach(answer -> answer.accept(response));
+
+        assertThat(seen).containsExactly(null, KEY, KEY);
+    }
+
+    @Test
+    void shouldHaveEqualHashesWhenOnlyOneNodeHasMigrated(@TempDir final Path other) throws IOException {
+        try (Scripted migrated = new Scripted()) {
+            migrated.open(other);
+            migrated.loadSnapshot(null);
+            put(1, KEY);
+            put(2, KEY);
+            migrated.version = 1;
+            machine.version = 1;
+
+            for (int i = 0; i < 3; i++) {
+                assertThat(migrated.stateHash()).isEqualTo(machine.stateHash());
+                assertThat(migrated.quickHash()).isEqualTo(machine.quickHash());
+                List.of(machine, migrated).forEach(each -> each.run(batch -> batch.delete(KEY)));
+            }
+            put(3, KEY);
+            assertThat(migrated.quickHash()).isNotEqualTo(machine.quickHash());
+        }
     }
 
     @Test
@@ -273,6 +317,11 @@ class RocksStateMachineTest {
 
     private static final class Scripted extends RocksStateMachine {
         private Consumer<Batch> next;
+        private int version;
+        private final CommittedCommand entry = (CommittedCommand) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {CommittedCommand.class},
+                (proxy, method, arguments) -> version);
 
         Scripted() {
             super(1 << 20);
@@ -280,7 +329,17 @@ class RocksStateMachineTest {
 
         void run(final Consumer<Batch> command) {
             next = command;
-            apply(null, null);
+            apply(entry, null);
+        }
+
+        @Override
+        public int commandVersion() {
+            return version;
+        }
+
+        @Override
+        protected void migrate(final SnapshotSource snapshot, final Batch batch) {
+            batch.put(KEY, KEY);
         }
 
         @Override

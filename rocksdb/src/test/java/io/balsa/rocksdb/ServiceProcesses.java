@@ -1,0 +1,150 @@
+package io.balsa.rocksdb;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.FreePorts;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftNode;
+import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Three nodes of a service, each in a process of its own. Node N keeps its data in {@code N/data}, and prints to {@code N.log}. */
+final class ServiceProcesses implements AutoCloseable {
+    static final List<Integer> IDS = List.of(1, 2, 3);
+
+    private final List<Integer> ports = FreePorts.find(12_100, 6);
+    private final Process[] processes = new Process[4];
+    private final Path folder;
+    private final Class<?> service;
+    private final Duration patience;
+    private final List<String> flags;
+
+    /** The flags are for the JVM. A flag {@code -Dnode.KEY=VALUE} is a setting of the nodes. */
+    ServiceProcesses(final Path folder, final Class<?> service, final Duration patience, final List<String> flags) {
+        this.folder = folder;
+        this.service = service;
+        this.patience = patience;
+        this.flags = flags;
+    }
+
+    /** Runs one node, until it fails or its parent ends. */
+    public static void main(final String[] arguments) throws Exception {
+        final Properties settings = new Properties();
+        System.getProperties().stringPropertyNames().stream()
+                .filter(key -> key.startsWith("node."))
+                .forEach(key -> settings.put(key.substring("node.".length()), System.getProperty(key)));
+        final StateMachine machine = (StateMachine)
+                Class.forName(arguments[0]).getDeclaredConstructor().newInstance();
+        final RaftNode node = RaftNode.launch(NodeConfig.fromProperties(settings), machine, (id, error) -> {
+            error.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
+        System.in.readAllBytes();
+        node.close();
+    }
+
+    void start(final int id) throws IOException {
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "--class-path=" + System.getProperty("java.class.path"),
+                "-Dnode.cluster.id=7",
+                "-Dnode.node.id=" + id,
+                "-Dnode.data.dir=" + data(id),
+                "-Dnode.members="
+                        + IDS.stream()
+                                .map(each -> each + "=127.0.0.1:" + ports.get(each + 2) + ":" + ports.get(each - 1))
+                                .collect(Collectors.joining(","))));
+        command.addAll(flags);
+        command.addAll(List.of(ServiceProcesses.class.getName(), service.getName()));
+        processes[id] = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve(id + ".log").toFile()))
+                .start();
+    }
+
+    void startAll() throws IOException {
+        for (final int id : IDS) {
+            start(id);
+        }
+    }
+
+    void kill(final int id) {
+        if (processes[id] != null) {
+            processes[id].destroyForcibly().onExit().join();
+            processes[id] = null;
+        }
+    }
+
+    Process process(final int id) {
+        return processes[id];
+    }
+
+    Path data(final int id) {
+        return folder.resolve(id + "/data");
+    }
+
+    ClientConfig.Builder clients() {
+        return ClientConfig.builder()
+                .members(IDS.stream().map(this::address).collect(Collectors.joining(",")))
+                .requestTimeout(patience);
+    }
+
+    String address(final int id) {
+        return "127.0.0.1:" + ports.get(id - 1);
+    }
+
+    StatusReport status(final int id) {
+        return StatusProbe.ask(address(id), 7, Duration.ofSeconds(5));
+    }
+
+    int leader() {
+        final int[] leader = {0};
+        await("a leader", () -> (leader[0] = status(1).leaderId()) > 0);
+        return leader[0];
+    }
+
+    /** Takes a snapshot on a node, and waits for it. */
+    void snapshot(final int id) {
+        try (StatusProbe probe = StatusProbe.of(address(id), 7)) {
+            final long index = probe.askForSnapshot(patience);
+            await("a snapshot", () -> probe.ask(patience).snapshotIndex() >= index);
+        }
+    }
+
+    /** Waits for a condition, which may ask nodes that do not answer yet. Fails if a node has stopped by itself. */
+    void await(final String what, final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + patience.toNanos();
+        ClientException last = null;
+        while (System.nanoTime() < deadlineNs
+                && Stream.of(processes).allMatch(each -> each == null || each.isAlive())) {
+            try {
+                if (condition.getAsBoolean()) {
+                    return;
+                }
+            } catch (final ClientException e) {
+                last = e;
+            }
+            LockSupport.parkNanos(20_000_000);
+        }
+        throw new AssertionError(
+                "a node has stopped, or the time is up: waitingFor=" + what + "; see the logs in " + folder, last);
+    }
+
+    @Override
+    public void close() {
+        IDS.forEach(this::kill);
+    }
+}
