@@ -31,7 +31,8 @@ package io.balsa.node;
  *
  * <p>Threading: called by the duty cycle of the node, which also replicates the log. So return immediately, and do longer work on another
  * thread. That thread can check a volatile field that {@link #onFollowing} clears. {@link RaftNode#submit} may be called and does not block
- * here. Errors: an exception is logged, and the node continues.
+ * here. With the setting {@code apply.thread}, the state machine may run at the same time.
+ * Errors: an exception is logged, and the node continues.
  */
 public interface LeadershipListener {
     /**

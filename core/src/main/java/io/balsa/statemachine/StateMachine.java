@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #loadSnapshot}. That method may take a long time, so it runs on another thread. Each call sees the effects of
  * all earlier calls. Ownership: buffers are borrowed until the method returns.
  *
+ * <p>With the setting {@code apply.thread}, slow calls cause no election. {@link #canTake} and {@link #checkAdministrator} then still run on
+ * the consensus thread, and must be quick. A query can also answer {@linkplain ResponseWriter#later later}.
+ *
  * <p>Determinism: commands must not use random numbers, the order of identity hashes, or the clock of the machine. A
  * {@link TimedStateMachine} gets the time from the cluster. Errors: see each method.
  *

@@ -141,7 +141,7 @@ class AdaptiveSyncTest {
     @Test
     void shouldAllocateNoMemoryForInlineSyncs() throws Exception {
         // A round spans several of the periods in which the node judges its load.
-        final long least = Allocation.leastBytesPerRound(node.status()::allocatedBytes, () -> {
+        final long least = Allocation.leastBytesPerRound(Allocation.ofCommitThreads(), () -> {
             for (int i = 0; i < 50; i++) {
                 writeUntil(() -> syncedBy.equals(MAIN));
             }

@@ -9,8 +9,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,24 +37,19 @@ class SteadyStateAllocationTest {
     @Thorough
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void shouldAllocateNoMemoryOnAnyThreadWithAdaptiveSync(final int applyThread) throws Exception {
+    void shouldAllocateNoMemoryWithAdaptiveSync(final int applyThread) throws Exception {
         try (LocalCluster cluster =
                         new LocalCluster(directory, 3, ThreadingMode.SHARED_ADAPTIVE_SYNC, config -> config.set(
                                         NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
                                 .set(NodeSetting.APPLY_THREAD, applyThread));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
-            final LongSupplier bytes = () -> IntStream.rangeClosed(1, 3)
-                    .mapToLong(nodeId -> cluster.node(nodeId).status().allocatedBytes())
-                    .sum();
-
             // A light load suits inline syncs, and a heavy load suits the sync thread.
-            final long least = Allocation.leastBytesPerRound(bytes, () -> {
+            final long least = Allocation.leastBytesPerRound(Allocation.ofCommitThreads(), () -> {
                 send(client, 100, 1);
                 send(client, COMMANDS_PER_ROUND, 256);
             });
 
             assertThat(client.failedCount()).isZero();
-            assertThat(bytes.getAsLong()).isPositive();
             assertThat(least).isZero();
         }
     }

@@ -2,6 +2,7 @@ package io.balsa.testing;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /** Measures how much memory the calling thread allocates. */
@@ -31,6 +32,18 @@ public final class Allocation {
      */
     public static long leastBytesPerRound(final Round round) throws Exception {
         return leastBytesPerRound(THREADS::getCurrentThreadAllocatedBytes, round);
+    }
+
+    /** Returns a counter for the threads through which commands pass, in all running nodes. The other threads do periodic work on files. */
+    public static LongSupplier ofCommitThreads() {
+        final long[] ids = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().matches("balsa-(sync-|apply-)?[0-9]+"))
+                .mapToLong(Thread::getId)
+                .toArray();
+        if (ids.length == 0) {
+            throw new IllegalStateException("no node with threads is running");
+        }
+        return () -> Arrays.stream(THREADS.getThreadAllocatedBytes(ids)).sum();
     }
 
     /** Like {@link #leastBytesPerRound(Round)}, with a counter of the bytes that other threads have allocated. */
