@@ -42,5 +42,9 @@ public enum Moment {
     /** A node could not read a file. */
     READ_REFUSED,
     /** A node is about to start with an empty disk. */
-    EMPTY_DISK
+    EMPTY_DISK,
+    /** A node has applied entries that its own disk does not have yet. */
+    APPLIED_AHEAD,
+    /** A node is about to replace its state with a snapshot. */
+    LOADING_SNAPSHOT
 }

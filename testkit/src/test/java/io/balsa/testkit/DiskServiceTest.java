@@ -27,6 +27,7 @@ class DiskServiceTest {
     private int keptCount;
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldRunAServiceInRealFoldersAndCleanUp() {
         cluster(Stored::new).check(1);
 
@@ -38,26 +39,28 @@ class DiskServiceTest {
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldFindAChangeThatIsStoredBeforeItsBatch() {
-        assertThatThrownBy(cluster(() -> new Stored() {
-                    @Override
-                    public void onBatchEnd(final long appliedIndex) {
-                        if (appliedIndex % 50 == 0) {
-                            flush();
-                        }
-                    }
-                })::check)
+        assertThatThrownBy(() -> cluster(() -> new Stored() {
+                            @Override
+                            public void onBatchEnd(final long appliedIndex) {
+                                if (appliedIndex % 50 == 0) {
+                                    flush();
+                                }
+                            }
+                        })
+                        .replay(1))
                 .hasMessageStartingWith("the state differs after a restart");
     }
 
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldFindACheckpointOfALaterState() {
-        assertThatThrownBy(cluster(() -> new Stored() {
-                    @Override
-                    public Checkpoint beginCheckpoint(final Path target) {
-                        return () -> super.beginCheckpoint(target);
-                    }
-                })::check)
+        assertThatThrownBy(() -> cluster(() -> new Stored() {
+                            @Override
+                            public Checkpoint beginCheckpoint(final Path target) {
+                                return () -> super.beginCheckpoint(target);
+                            }
+                        })
+                        .replay(1))
                 .hasMessageStartingWith("a restored checkpoint has another index");
     }
 

@@ -1,12 +1,14 @@
 package io.balsa.simulation.fault;
 
 import static io.balsa.simulation.Moment.ACKNOWLEDGED;
+import static io.balsa.simulation.Moment.APPLIED_AHEAD;
 import static io.balsa.simulation.Moment.CAMPAIGN;
 import static io.balsa.simulation.Moment.COMMIT;
 import static io.balsa.simulation.Moment.DAMAGED;
 import static io.balsa.simulation.Moment.ELECTED;
 import static io.balsa.simulation.Moment.EMPTY_DISK;
 import static io.balsa.simulation.Moment.LEADING;
+import static io.balsa.simulation.Moment.LOADING_SNAPSHOT;
 import static io.balsa.simulation.Moment.LOG_CUT;
 import static io.balsa.simulation.Moment.MEMBERSHIP_APPLIED;
 import static io.balsa.simulation.Moment.PRE_VOTE;
@@ -401,20 +403,20 @@ public final class FaultPlans {
                     .withIdleTimes()
                     .withApplyThreads(),
             new FaultPlan("state", 5)
-                    .with(CRASH, 0.6)
-                    .with(CRASH, COMMIT, 0.4)
+                    .with(CRASH, 0.3)
+                    .with(CRASH, APPLIED_AHEAD, 0.8)
                     .with(CRASH, MEMBERSHIP_APPLIED, 0.3)
                     .with(CRASH, SNAPSHOT_IN_PART, 0.5)
-                    .with(CRASH_IN_OPERATION, 0.5)
-                    .with(CRASH_IN_OPERATION, SNAPSHOT_INSTALLED, 1)
+                    .with(CRASH_IN_OPERATION, 0.2)
+                    .with(CRASH_IN_OPERATION, LOADING_SNAPSHOT, 3)
                     .with(CRASH_LOOP, 0.1)
-                    .with(BLACKOUT, 0.2)
+                    .with(BLACKOUT, 0.1)
                     .with(RESTART, 0.3)
                     .with(ISOLATE, 0.5)
                     .with(BREAK_CONNECTION, SNAPSHOT_IN_PART, 0.5)
                     .with(SLOW_SYNC, LEADING, 0.3)
                     .with(DISK_FULL, 0.2)
-                    .with(WIPE, 0.2)
+                    .with(WIPE, 0.6)
                     .with(MEMBERSHIP, 0.5)
                     .with(TRANSFER, 0.3)
                     .with(SNAPSHOT, 0.5)

@@ -101,6 +101,11 @@ public final class NodeWatch {
         lookAtCommit(raft);
         lookAtMembership(raft);
         appliedIndex = node.appliedIndex();
+        if (node.isLoadingSnapshot()) {
+            moments.on(Moment.LOADING_SNAPSHOT, nodeId);
+        } else if (appliedIndex > raft.persistedIndex()) {
+            moments.on(Moment.APPLIED_AHEAD, nodeId);
+        }
         checkers.monotonicCommit().onState(nodeId, raft.term(), raft.commitIndex(), node.appliedIndex());
         if (trace != RunTrace.NONE) {
             show(node, raft);

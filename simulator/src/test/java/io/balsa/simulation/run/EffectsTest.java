@@ -54,6 +54,7 @@ class EffectsTest {
         run("repair", 17);
         run("restart", 3, 17);
         run("retire", 4, 7);
+        run("state", 1, 2);
         run("storm", 8, 9, 13, 14, 16, 18, 19);
         run("upgrade", 5, 7);
     }
