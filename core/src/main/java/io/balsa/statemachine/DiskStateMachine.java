@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface DiskStateMachine extends StateMachine {
     /**
-     * Opens the state. The node calls this once, before any command or query.
+     * Opens the state. The node calls this once, before any command or query, and before it provides timers and events.
      *
      * @param folder an existing folder in the data directory that belongs to this state machine; empty at the first start
      * @return the index of the last {@link #writeBatch} that the state contains, or 0 for an empty state
@@ -34,7 +34,7 @@ public interface DiskStateMachine extends StateMachine {
      * lose the latest writes, but never a part of a write, and never a write before one that survives.
      *
      * <p>No change may become durable before this call. Do not write in {@link #onBatchEnd}, which may be called in the middle of an entry.
-     * Commands and queries must see the changes that are not written yet.
+     * Commands and queries must see the changes that are not written yet, and {@link #close} must discard them.
      *
      * @param index index of the last entry of the batch; higher than in the previous call
      * @param record borrowed until the method returns. Records differ between nodes, so they must not be part of a hash of the state

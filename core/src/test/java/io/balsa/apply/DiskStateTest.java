@@ -92,6 +92,15 @@ class DiskStateTest {
     }
 
     @Test
+    void shouldRefuseAStateWhoseLogIsGone() {
+        applyAll(start());
+        identity = new StorageIdentity(7, 1, 2);
+        log = new TestLog();
+
+        assertThatThrownBy(this::start).hasMessageContaining("stateIndex=7, lastIndex=0; restore the rest");
+    }
+
+    @Test
     void shouldStopAtADiskErrorAndContinueAfterARestart() {
         final ApplyAgent agent = applyTo(start(), 2);
         disk.failWriteIf(JOURNAL::equals);

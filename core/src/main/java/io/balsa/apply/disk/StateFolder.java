@@ -66,7 +66,7 @@ final class StateFolder {
     /**
      * Returns why the node cannot continue with the open state, or null if it can. The records in the middle are checked during the replay.
      *
-     * @throws StorageException if the state belongs to another cluster
+     * @throws StorageException if the state comes from elsewhere, and must not be overwritten
      */
     @Nullable
     String whyUnusable(
@@ -83,13 +83,18 @@ final class StateFolder {
             return null;
         }
         final BatchRecord last = BatchRecord.of(machine.readRecord(stateIndex));
-        if (last == null || last.lastIndex() != stateIndex) {
-            return "the record of its last batch is missing or damaged";
-        }
         // A state that was restored from a backup names the old cluster until its first batch.
-        if (last.clusterId() != owner.clusterId() && stateIndex > snapshotIndex) {
+        if (last != null && last.clusterId() != owner.clusterId() && stateIndex > snapshotIndex) {
             throw new StorageException("the state belongs to another cluster: folder=" + path + ", expected cluster "
                     + owner.clusterId() + ", found cluster " + last.clusterId() + "; " + DiskState.REBUILD);
+        }
+        // The log was deleted, or the state was copied here. It may be the only copy of its data.
+        if (stateIndex > lastIndex && (last == null || last.incarnation() != owner.incarnation())) {
+            throw new StorageException("the state is ahead of the log, and was not written with this log: folder=" + path + ", stateIndex=" + stateIndex
+                    + ", lastIndex=" + lastIndex + "; restore the rest of its data directory, or " + DiskState.REBUILD);
+        }
+        if (last == null || last.lastIndex() != stateIndex) {
+            return "the record of its last batch is missing or damaged";
         }
         if (last.incarnation() != owner.incarnation()) {
             return "it was written in another data directory";

@@ -13,7 +13,7 @@
  * <p>The snapshot contains a durable checkpoint, and the log is compacted only up to a snapshot. So the node can always rebuild the state.
  * It does so if the state is older than the snapshot, is ahead of the log, contains other entries, or comes from another data directory.
  * A leader's state can be ahead after a power cut, because a leader applies committed entries before its own disk has them. A newer state of
- * another cluster is refused and left as it is.
+ * another cluster is refused and left as it is. So is a state from another data directory that is ahead of the log.
  *
  * <ul>
  *   <li>A batch is written only between two entries. One entry may expire many timers, over many duty cycles.
