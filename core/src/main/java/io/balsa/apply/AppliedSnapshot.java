@@ -38,13 +38,16 @@ public final class AppliedSnapshot implements AutoCloseable {
     /** Raises the index of the snapshot, as if this many entries without effect had followed. Must be called before it is written. */
     public void skipEntries(final long count) {
         head = new SnapshotHead(
-                        head.writer(),
-                        head.sequence(),
-                        Math.addExact(head.index(), count),
-                        head.term(),
-                        head.membership(),
-                        head.chunkLength())
-                .with(head.maxResponseBytes(), head.commandVersion());
+                head.writer(),
+                head.sequence(),
+                Math.addExact(head.index(), count),
+                head.term(),
+                head.membership(),
+                head.chunkLength(),
+                head.maxResponseBytes(),
+                head.commandVersion(),
+                head.hasState(),
+                head.hasFiles());
     }
 
     /** Completes the files of a state machine on disk. For a snapshot with files, this must precede {@link #write}. */

@@ -137,6 +137,11 @@ public final class SnapshotReceiver implements AutoCloseable {
         }
     }
 
+    /** Returns the total length of the listed files, or 0 if no list has arrived. */
+    public long listedFileBytes() {
+        return incoming == null ? 0 : FileList.bytesOf(incoming.result().list());
+    }
+
     /** Returns the length of the files that this node has partly received, or 0 if they cannot be read. */
     public long begunFileBytes() {
         try {

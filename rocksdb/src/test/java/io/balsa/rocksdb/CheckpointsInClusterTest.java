@@ -16,6 +16,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.io.IOException;
@@ -27,7 +28,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -85,7 +88,7 @@ class CheckpointsInClusterTest {
         }
         writeUntil(() -> nodes[3].appliedIndex() > 50 && nodes[1].status().leaderId() == 1);
         nodes[3].close();
-        writeUntil(() -> nodes[1].status().firstIndex() > nodes[3].status().lastIndex() + 1_500);
+        writeUntil(() -> nodes[1].status().firstIndex() > nodes[3].status().lastIndex() + 3_000);
 
         nodes[3] = RaftNode.launch(nodes[3].config(), new Table());
         writeUntil(() -> Files.exists(folder.resolve("node-3/snapshots/incoming")));
@@ -109,8 +112,14 @@ class CheckpointsInClusterTest {
         nodes[1].close();
         // The log is already compacted, so the archive must begin with a checkpoint.
         nodes[1] = RaftNode.launch(
-                config("old", 1, member).archiveDirectory(archive).build(), new Table());
-        writeUntil(() -> rowCount >= 1_000);
+                config("old", 1, member)
+                        .archiveDirectory(archive)
+                        .set(NodeSetting.SNAPSHOT_ENTRIES, 0)
+                        .build(),
+                new Table());
+        writeUntil(() -> Stream.ofNullable(archive.resolve("node-1").toFile().list())
+                .flatMap(Stream::of)
+                .anyMatch(name -> name.endsWith(".snapshot")));
         final Path online = folder.resolve("online");
         assertThat(BackupProgram.run("create", "--to", online.toString(), "--node", member.clientAddress()))
                 .isZero();
@@ -127,6 +136,11 @@ class CheckpointsInClusterTest {
                         .path(),
                 rowCount);
         assertRestores(online, onlineCount);
+        final long onlineIndex = SnapshotCopy.describe(DISK, online).head().index();
+        assertRestores(
+                offline.create(Table::new, onlineIndex, Long.MAX_VALUE, folder.resolve("earlier"))
+                        .path(),
+                onlineCount);
         assertThatThrownBy(() -> offline.replay(KvStateMachine::new, Long.MAX_VALUE, Long.MAX_VALUE))
                 .hasMessageContaining("only a DiskStateMachine");
         assertThat(LogProgram.run("verify", folder.resolve("old").toString())).isZero();
@@ -152,10 +166,14 @@ class CheckpointsInClusterTest {
     private void writeUntil(final BooleanSupplier isDone) {
         while (!isDone.getAsBoolean()) {
             assertThat(Thread.interrupted()).as("timed out").isFalse();
-            final byte[] row = new byte[1_000];
-            random.nextBytes(row);
-            nodes[1].submit(row).join();
-            rowCount++;
+            final CompletableFuture<?>[] writes = new CompletableFuture<?>[8];
+            for (int i = 0; i < writes.length; i++) {
+                final byte[] row = new byte[300];
+                random.nextBytes(row);
+                writes[i] = nodes[1].submit(row);
+            }
+            CompletableFuture.allOf(writes).join();
+            rowCount += writes.length;
         }
     }
 
@@ -169,7 +187,7 @@ class CheckpointsInClusterTest {
                 .set(NodeSetting.SEGMENT_BYTES, 128 << 10)
                 .set(NodeSetting.MAX_COMMAND_BYTES, 16 << 10)
                 .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
-                .set(NodeSetting.SNAPSHOT_ENTRIES, 200)
+                .set(NodeSetting.SNAPSHOT_ENTRIES, 300)
                 .set(NodeSetting.SNAPSHOT_SEND_BYTES, 1 << 20);
     }
 

@@ -58,6 +58,16 @@ final class SnapshotEvents {
                 firstPart);
     }
 
+    static void receivesFiles(final int nodeId, final int from, final long presentBytes, final long totalBytes) {
+        log(
+                System.Logger.Level.INFO,
+                "node {0} is receiving the files of a snapshot: from={1}, bytes={2} of {3}",
+                nodeId,
+                from,
+                presentBytes,
+                totalBytes);
+    }
+
     static void received(final int nodeId, final SnapshotId id) {
         FlightEvents.snapshot(nodeId, "received", id.index(), id.length());
         log(

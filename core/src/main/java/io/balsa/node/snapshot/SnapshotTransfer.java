@@ -70,6 +70,7 @@ final class SnapshotTransfer implements Agent {
     /** Number of ticks to wait after a disk error. */
     private static final int REST_TICKS = 200;
 
+    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int BATCH = 16;
 
     private final int nodeId;
@@ -92,6 +93,7 @@ final class SnapshotTransfer implements Agent {
     private final PartRequests requests;
     private final AtomicBoolean lacksRoom = new AtomicBoolean();
     private long tickNs;
+    private long progressNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
     /** The member whose files this node had partly received at the last offer, or 0. */
@@ -145,6 +147,7 @@ final class SnapshotTransfer implements Agent {
         sender = new SnapshotSender(store, TICK_NS);
         receiver = new SnapshotReceiver(store);
         tickNs = clock.nanoTime();
+        progressNs = tickNs - PROGRESS_NS;
     }
 
     @Override
@@ -181,6 +184,10 @@ final class SnapshotTransfer implements Agent {
         // disk, and unable to receive or send messages.
         requests.tick();
         silentTicks++;
+        if (wanted != null && tickNs - progressNs >= PROGRESS_NS && receiver.listedFileBytes() > 0) {
+            progressNs = tickNs;
+            SnapshotEvents.receivesFiles(nodeId, sourceId, receiver.begunFileBytes(), receiver.listedFileBytes());
+        }
     }
 
     /**
