@@ -87,8 +87,8 @@ public interface StateMachine extends AutoCloseable {
      * <p>Batches differ between nodes, so the replicated state must not depend on them. Any exception stops the node. The default does
      * nothing.
      *
-     * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
-     * database, the state machine must discard the data that was flushed before the restart.
+     * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So the state machine
+     * must discard the data that it has flushed before. To keep that data, implement {@link DiskStateMachine}.
      *
      * @param appliedIndex index of the last applied entry. The next entry may be partly applied: if it makes timers expire, this batch may
      *     already have handled some of those timers

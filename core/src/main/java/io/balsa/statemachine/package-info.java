@@ -5,12 +5,13 @@
  * writes responses to a {@link io.balsa.statemachine.ResponseWriter}. All nodes apply the same commands in the same order, each one exactly
  * once. A {@link io.balsa.statemachine.StateSnapshot} saves the state, so that the node can delete old log entries.
  *
- * <p>Two interfaces add further features, and a state machine may implement both:
+ * <p>Three interfaces add further features, and a state machine may combine them:
  *
  * <ul>
  *   <li>A {@link io.balsa.statemachine.TimedStateMachine} gets a time that is the same on all nodes, and {@link io.balsa.statemachine.Timers}.
  *   <li>A {@link io.balsa.statemachine.SessionStateMachine} learns when client sessions open and end, and can send
  *       their clients {@link io.balsa.statemachine.Events}.
+ *   <li>A {@link io.balsa.statemachine.DiskStateMachine} keeps its state in files, which outlive a restart.
  * </ul>
  *
  * <p>The internal package {@code io.balsa.apply} calls the state machine, and explains how these guarantees are kept.

@@ -17,7 +17,6 @@ import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
@@ -81,7 +80,7 @@ public final class DiskState {
         try {
             lengthBytes = folder.prepare();
             writtenIndex = machine.open(folder.path());
-        } catch (final IOException | UncheckedIOException | ApplyException e) {
+        } catch (final IOException | RuntimeException e) {
             throw unreadable(e);
         }
     }
