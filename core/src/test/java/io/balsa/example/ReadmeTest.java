@@ -49,6 +49,12 @@ class ReadmeTest {
     }
 
     @Test
+    void shouldContainTheStockInItsGuide() throws IOException {
+        assertThat(Files.readString(ROOT.resolve("docs/build/disk.md")))
+                .contains(Files.readString(ROOT.resolve("examples/src/main/java/stock/Stock.java")));
+    }
+
+    @Test
     void shouldLinkToExistingFilesAndHeadings() throws IOException {
         for (final Path page : pages()) {
             final Matcher links = LINK.matcher(Files.readString(page));

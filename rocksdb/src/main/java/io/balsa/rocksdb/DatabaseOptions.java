@@ -38,6 +38,11 @@ final class DatabaseOptions implements AutoCloseable {
                 .setTableFormatConfig(tables())
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
+                // A compaction needs its input twice on the disk, and a checkpoint keeps that input for a while.
+                .setTargetFileSizeBase(16 * MIB)
+                .setMaxCompactionBytes(128 * MIB)
+                // Without a limit, each start would open all tables.
+                .setMaxOpenFiles(4096)
                 // A sync of the Raft log must not wait behind a whole table file.
                 .setBytesPerSync(MIB)
                 .setAllowFAllocate(false)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.LeaderDiskFullException;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
@@ -124,7 +125,7 @@ class CrashTest implements TypedEventHandler<Long> {
                 if (!reads) {
                     drawn.add(number);
                 }
-            } catch (final RequestRejectedException e) {
+            } catch (final RequestRejectedException | LeaderDiskFullException e) {
                 assertThat(reads).as("a query failed: %s", e).isFalse();
             }
         }
