@@ -336,6 +336,7 @@
             <include>io/balsa/statemachine/ApplyException.java</include>
             <include>io/balsa/statemachine/CommandRejectedException.java</include>
             <include>io/balsa/statemachine/CommittedCommand.java</include>
+            <include>io/balsa/statemachine/DiskStateMachine.java</include>
             <include>io/balsa/statemachine/Events.java</include>
             <include>io/balsa/statemachine/ResponseWriter.java</include>
             <include>io/balsa/statemachine/SessionEnd.java</include>
