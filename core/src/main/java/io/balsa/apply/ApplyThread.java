@@ -70,6 +70,7 @@ public final class ApplyThread implements Agent {
         return 1;
     }
 
+    /** Returns the strategy that parks the thread until the next turn. */
     public ParkUntil idleStrategy() {
         return idleStrategy;
     }

@@ -4,7 +4,6 @@ import io.balsa.log.LogCursor;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.ControlledMessageHandler.Action;
@@ -36,7 +35,7 @@ final class EntryRing implements LogCursor {
 
     private final OneToOneRingBuffer ring;
     private final MutableDirectBuffer records;
-    private final ExpandableArrayBuffer longPayload = new ExpandableArrayBuffer(0);
+    private final UnsafeBuffer longPayload = new UnsafeBuffer(0, 0);
     private final ControlledMessageHandler finder = this::find;
     /** {@code longPayload} is in use until the consumer has reached this position. */
     private long longUntilPosition;
@@ -68,6 +67,9 @@ final class EntryRing implements LogCursor {
         records.putInt(record + TYPE_OFFSET, entry.type());
         records.putInt(record + LENGTH_OFFSET, length);
         if (isLong) {
+            if (length > longPayload.capacity()) {
+                longPayload.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+            }
             longPayload.putBytes(0, entry.buffer(), entry.payloadOffset(), length);
             longUntilPosition = ring.producerPosition();
         } else {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the stage times that a running cluster records. */
 class StageTimesTest {
@@ -64,13 +65,18 @@ class StageTimesTest {
         }
     }
 
-    @Test
-    void shouldHaveNoSendTimeInAClusterOfOne() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldHaveNoSendTimeInAClusterOfOne(final int applyThread) {
         try (LocalCluster cluster = new LocalCluster(
                         directory, 1, ThreadingMode.SHARED, config -> config.set(NodeSetting.STAGE_CAPACITY, 1 << 10)
-                                .set(NodeSetting.STAGE_EVERY, 7));
+                                .set(NodeSetting.STAGE_EVERY, 7)
+                                .set(NodeSetting.APPLY_THREAD, applyThread));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
+            // A response can leave during a turn, but its times are recorded after the turn. A query needs a later
+            // turn.
+            cluster.node(1).query(new byte[Long.BYTES]).join();
             cluster.stop(1);
 
             final List<StageSample> samples = samplesOf(cluster, 1);

@@ -352,7 +352,9 @@ final class SteppedCluster implements AutoCloseable {
             for (final SteppedNode node : nodes) {
                 if (node != null
                         && node.raft().role() == Role.LEADER
-                        && node.raft().commitIndex() == node.raft().lastIndex()) {
+                        && node.raft().commitIndex() == node.raft().lastIndex()
+                        // The port would take a reply to an earlier command for the next answer.
+                        && !node.node().parts().apply().isLent()) {
                     return node;
                 }
             }

@@ -65,6 +65,8 @@ public final class Replica {
     private final @Nullable ApplyTurns turns;
     /** Whether a tick has found the state lent to the apply thread. */
     private boolean isStateTickOwed;
+    /** The applied index when the cycle last had the state. During a turn, the index rises before the responses may leave. */
+    private long answerableIndex;
 
     /** Connects recovered parts with the host's transport. */
     public Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
@@ -217,13 +219,16 @@ public final class Replica {
      */
     public int apply() {
         final int applied = apply.sendLateAnswers() + (turns == null ? apply.doWork() : 0);
-        stageTimes.reach(CommandStage.APPLIED, apply.appliedIndex());
+        if (!apply.isLent()) {
+            answerableIndex = apply.appliedIndex();
+            stageTimes.reach(CommandStage.APPLIED, answerableIndex);
+        }
         return applied + parts.snapshots().doWork() + changes.doWork() + (turns == null ? 0 : turns.lend());
     }
 
     /** Records that the host has sent the answers to all applied commands. */
     public void onAnswersSent() {
-        stageTimes.reach(CommandStage.ANSWERED, apply.appliedIndex());
+        stageTimes.reach(CommandStage.ANSWERED, answerableIndex);
     }
 
     /** Shows the results of this cycle to other threads. */
