@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,11 +57,12 @@ final class PeersCommand implements Callable<Integer> {
     private static final int MOST_BYTES = 64 << 10;
     private static final int MOST_MEGABYTES = 16 << 10;
     private static final int STORE_CLIENTS = 100;
+    private static final int YCSB_VALUE_BYTES = 1_000;
 
     /** Five round trips must fit into the shortest election timeout, which is Balsa's 400 ms. */
     private static final int MOST_DELAY_MS = 40;
 
-    /** Maximum length of a value with {@code --etcd-api}. A million values of this length fit into etcd's default quota of 2 GiB. */
+    /** Maximum length of a value in a store. A million values of this length fit into etcd's default quota of 2 GiB. */
     private static final int MOST_VALUE_BYTES = 1 << 10;
 
     private static final List<StoreLoad> STORE_LOADS = List.of(
@@ -201,6 +203,14 @@ final class PeersCommand implements Callable<Integer> {
     private boolean etcdApi;
 
     @Option(
+            names = "--ycsb",
+            paramLabel = "RECORDS",
+            description = "Compare with SOFAJRaft on YCSB A: half linearizable reads, half updates. Both keep this many"
+                    + " records in RocksDB, with the same settings. Takes one value each of --outstanding (256) and"
+                    + " --bytes (1000).")
+    private @Nullable Integer ycsbRecords;
+
+    @Option(
             names = "--output",
             paramLabel = "DIR",
             description = "Parent of the directory for the results of this run. Default: results/peers.")
@@ -241,8 +251,10 @@ final class PeersCommand implements Callable<Integer> {
                 "--mode " + mode + ": the data would be " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
                         + data + "; choose another directory with --data-dir");
         final Instant startedAt = Instant.now();
-        final PeersDirectory directory =
-                PeersDirectory.create(runs, startedAt, (etcdApi ? "etcd-api" : mode) + "-" + environment.commit7());
+        final PeersDirectory directory = PeersDirectory.create(
+                runs,
+                startedAt,
+                (etcdApi ? "etcd-api" : ycsbRecords != null ? "ycsb" : mode) + "-" + environment.commit7());
         directory.write(environment);
         System.out.printf(
                 "%s, about %.0f minutes, results in %s%n",
@@ -276,6 +288,9 @@ final class PeersCommand implements Callable<Integer> {
         if (etcdApi) {
             return List.of(PeerModules.GATEWAY, PeerModules.ETCD);
         }
+        if (ycsbRecords != null) {
+            return PeerModules.ON_ROCKSDB;
+        }
         final List<String> known = modules.systems();
         if (with == null) {
             return known;
@@ -302,6 +317,9 @@ final class PeersCommand implements Callable<Integer> {
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
         if (etcdApi) {
             return storeLoads();
+        }
+        if (ycsbRecords != null) {
+            return List.of(ycsbLoad(ycsbRecords));
         }
         if (failover) {
             return List.of(PeerLoad.failover(bytes.get(0)));
@@ -357,19 +375,35 @@ final class PeersCommand implements Callable<Integer> {
         return givenClients != null ? givenClients : etcdApi ? STORE_CLIENTS : 1;
     }
 
-    private List<PeerLoad> storeLoads() {
-        for (final String option :
-                List.of("--with", "--mode", "--outstanding", "--rates", "--failover", "--recovery")) {
-            check(
-                    !spec.commandLine().getParseResult().hasMatchedOption(option),
-                    "--etcd-api, " + option + ": give only one of them");
-        }
+    private PeerLoad ycsbLoad(final int records) {
+        checkStoreOptions("--ycsb", "--clients");
+        check(records >= 1, "--ycsb must be 1 or more");
         check(
-                bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES,
-                "--bytes: with --etcd-api, give only one size, at most " + MOST_VALUE_BYTES);
+                !isGiven("--outstanding") || (outstanding.size() == 1 && outstanding.get(0) >= 1),
+                "--outstanding: with --ycsb, give only one number, at least 1");
+        return PeerLoad.onStore(
+                new StoreLoad(StoreLoad.Kind.YCSB_A, records, 0),
+                outstanding.get(0),
+                isGiven("--bytes") ? bytes.get(0) : YCSB_VALUE_BYTES);
+    }
+
+    private List<PeerLoad> storeLoads() {
+        checkStoreOptions("--etcd-api", "--outstanding", "--ycsb");
         return STORE_LOADS.stream()
                 .map(load -> PeerLoad.onStore(load, clients(), bytes.get(0)))
                 .toList();
+    }
+
+    private void checkStoreOptions(final String chosen, final String... excluded) {
+        Stream.concat(Stream.of("--with", "--mode", "--rates", "--failover", "--recovery"), Stream.of(excluded))
+                .forEach(option -> check(!isGiven(option), chosen + ", " + option + ": give only one of them"));
+        check(
+                bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES,
+                "--bytes: with " + chosen + ", give only one size, at most " + MOST_VALUE_BYTES);
+    }
+
+    private boolean isGiven(final String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private void check(final boolean holds, final String otherwise) {

@@ -53,9 +53,15 @@ class PeersCommandTest {
                 "--starts 0",
                 "--starts 4",
                 "--starts 1 --recovery 1",
-                "--warmup-limit 0"
+                "--warmup-limit 0",
+                "--ycsb 0",
+                "--ycsb 9 --etcd-api",
+                "--ycsb 9 --clients 2",
+                "--ycsb 9 --outstanding 1,2",
+                "--ycsb 9 --outstanding 0",
+                "--ycsb 9 --bytes 1025"
             })
-    void shouldRefuseImpossibleDelaysAndStarts(final String options) {
+    void shouldRefuseImpossibleOptions(final String options) {
         assertThat(run(("peers " + options).split(" ", -1))).isEqualTo(Main.EXIT_USAGE);
 
         assertThat(said.toString()).contains(options.substring(0, options.indexOf(' ')));

@@ -50,15 +50,18 @@ final class AdapterTest {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void shouldMeasureEachStoreWithAllKindsOfLoads() throws Exception {
-        final List<PeerSystem> stores =
-                systems().stream().filter(StoreSystem.class::isInstance).toList();
+        final List<StoreSystem> stores = systems().stream()
+                .filter(StoreSystem.class::isInstance)
+                .map(StoreSystem.class::cast)
+                .toList();
         assumeThat(stores).isNotEmpty();
-        for (final PeerSystem store : stores) {
+        for (final StoreSystem store : stores) {
             assumeThatCode(store::title).doesNotThrowAnyException();
 
             final PeerTrial trial = measure(
                     store,
                     Stream.of(StoreLoad.Kind.values())
+                            .filter(store::supports)
                             .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
                             .toList());
 

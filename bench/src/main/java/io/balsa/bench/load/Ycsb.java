@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A record is one value, so an update replaces all of it. Its key is the hash of its number, which spreads inserts over the key space.
  * The value starts with the number, which each read checks. Allocates nothing.
  */
-final class Ycsb implements Workload {
+public final class Ycsb implements Workload {
     private static final String PREFIX = "ycsb/";
     private static final int HASH_DIGITS = 16;
     private static final int KEY_LENGTH = PREFIX.length() + HASH_DIGITS;
@@ -173,9 +173,12 @@ final class Ycsb implements Workload {
     }
 
     private long choose(final double uniform) {
-        return readsLatest
-                ? records - 1 - Zipfian.rank(records, uniform)
-                : Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), initialRecords);
+        return readsLatest ? records - 1 - Zipfian.rank(records, uniform) : popularRecord(initialRecords, uniform);
+    }
+
+    /** Chooses one of the records with YCSB's skew, given a uniform number from 0 to 1. */
+    public static long popularRecord(final int records, final double uniform) {
+        return Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), records);
     }
 
     private void scan(final Operation operation, final int afterLength, final long count) {
@@ -201,7 +204,7 @@ final class Ycsb implements Workload {
     }
 
     /** Returns the 64-bit FNV-1a hash of a number. */
-    private static long hash(final long number) {
+    public static long hash(final long number) {
         long hash = 0xCBF29CE484222325L;
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
             hash = (hash ^ ((number >>> shift) & 0xFF)) * 0x100000001B3L;

@@ -25,13 +25,16 @@ public final class PeerModules {
     /** Name of etcd. */
     public static final String ETCD = "etcd";
 
+    /** Names of Balsa and SOFAJRaft with their state in RocksDB. Both adapters are in the module of SOFAJRaft. */
+    public static final List<String> ON_ROCKSDB = List.of("balsa-rocksdb", "jraft-rocksdb");
+
     private static final String FOLDER = "peers";
 
     /** The file with a module's class path. The build of the module writes this file after it has compiled the classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED = List.of("core", "etcd", "compare", "bench");
+    private static final List<String> NEEDED = List.of("core", "etcd", "rocksdb", "compare", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;
@@ -76,6 +79,9 @@ public final class PeerModules {
         }
         if (system.equals(GATEWAY)) {
             return classPath(ETCD);
+        }
+        if (ON_ROCKSDB.contains(system)) {
+            return classPath("jraft");
         }
         final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {

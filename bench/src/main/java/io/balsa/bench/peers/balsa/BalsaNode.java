@@ -7,13 +7,20 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
+import io.balsa.statemachine.StateMachine;
 import java.util.stream.IntStream;
 
 /** Main class of the process of one node. */
-final class BalsaNode {
+public final class BalsaNode {
     private BalsaNode() {}
 
+    /** Runs a node that counts commands. */
     public static void main(final String[] arguments) throws InterruptedException {
+        run(arguments, new CountingMachine());
+    }
+
+    /** Runs a node with the arguments from {@link PeerSetup#java}. Ends the process if the node stops. */
+    public static void run(final String[] arguments, final StateMachine machine) throws InterruptedException {
         final int node = Integer.parseInt(arguments[0]);
         final PeerSetup setup = PeerSetup.parse(arguments);
         final NodeConfig.Builder config = NodeConfig.builder()
@@ -40,7 +47,7 @@ final class BalsaNode {
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }
-        final RaftNode raft = RaftNode.launch(config.build(), new CountingMachine());
+        final RaftNode raft = RaftNode.launch(config.build(), machine);
         raft.awaitStop();
         System.err.println("stopped: " + raft.failure());
         System.exit(1);

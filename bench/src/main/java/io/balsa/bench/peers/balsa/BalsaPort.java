@@ -5,16 +5,10 @@ import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
-import io.balsa.client.ResponseStatus;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client of Balsa that sends commands without waiting for answers. The load identifies each command by a tag. Tags and the session's
- * sequence numbers both increase by one with each command, so the tag of a reply can be computed from its sequence number.
- */
-final class BalsaPort implements PeerClient, ReplyHandler {
+/** A client of Balsa that sends requests without waiting for answers. A subclass creates the requests, and checks the replies. */
+public abstract class BalsaPort implements PeerClient, ReplyHandler {
     /** Limit for the outstanding commands of all clients together. */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
@@ -29,12 +23,11 @@ final class BalsaPort implements PeerClient, ReplyHandler {
     private static final int LEAST_BUFFER_BYTES = 16 << 10;
 
     private final PipelinedClient client;
-    private final UnsafeBuffer command;
-    private long firstSequence = -1;
-    private @Nullable AnswerHandler handler;
+    private AnswerHandler handler = (tag, failure) -> {};
 
-    BalsaPort(final PeerSetup setup, final int commandBytes) {
-        command = new UnsafeBuffer(new byte[commandBytes]);
+    /** Connects to the leader. */
+    @SuppressWarnings("this-escape") // No reply arrives before the first request.
+    protected BalsaPort(final PeerSetup setup, final int commandBytes) {
         client = new PipelinedClient(
                 ClientConfig.builder()
                         .members(setup.addresses(BalsaSystem.CLIENT_PORT))
@@ -55,14 +48,14 @@ final class BalsaPort implements PeerClient, ReplyHandler {
         return Math.max(least, total / setup.clients());
     }
 
-    @Override
-    public boolean offer(final long tag) {
-        command.putLong(0, tag);
-        final long sequence = client.offerCommand(command, 0, command.capacity());
-        if (sequence >= 0 && firstSequence < 0) {
-            firstSequence = sequence - tag;
-        }
-        return sequence >= 0;
+    /** Returns the client that takes the requests. */
+    protected final PipelinedClient client() {
+        return client;
+    }
+
+    /** Passes a reply to the load. The failure is null for a correct reply. */
+    protected final void onAnswer(final long tag, final @Nullable String failure) {
+        handler.onAnswer(tag, failure);
     }
 
     @Override
@@ -78,35 +71,6 @@ final class BalsaPort implements PeerClient, ReplyHandler {
     @Override
     public void wakeup() {
         client.wakeup();
-    }
-
-    @Override
-    public void onCommandReply(
-            final long sequence,
-            final ResponseStatus status,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        final AnswerHandler answers = handler;
-        final long tag = sequence - firstSequence;
-        if (answers == null) {
-            return;
-        }
-        if (status != ResponseStatus.OK) {
-            answers.onAnswer(tag, status.name());
-        } else {
-            answers.onAnswer(tag, buffer.getLong(offset) == tag ? null : "the answer belongs to another command");
-        }
-    }
-
-    @Override
-    public void onQueryReply(
-            final long sequence,
-            final ResponseStatus status,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        throw new IllegalStateException("got a query reply, but sent no query: sequence=" + sequence);
     }
 
     @Override

@@ -25,7 +25,10 @@ public record StoreLoad(Kind kind, int keys, int count) {
         WATCH,
 
         /** All nodes are killed and start again. */
-        RECOVERY
+        RECOVERY,
+
+        /** Half of the requests read a value linearizably, and half replace one. Some keys are much more popular than others. */
+        YCSB_A
     }
 
     /** Returns a name that is unique among the loads of a run. */
@@ -40,6 +43,7 @@ public record StoreLoad(Kind kind, int keys, int count) {
             case RANGE -> "reads of " + (count == 1 ? "1 key" : Format.count(count) + " keys");
             case WATCH -> "puts with " + Format.count(count) + " watchers";
             case RECOVERY -> Format.count(keys) + " keys";
+            case YCSB_A -> "YCSB A on " + Format.count(keys) + " records";
         };
     }
 }

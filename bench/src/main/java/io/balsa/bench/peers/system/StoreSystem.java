@@ -1,7 +1,10 @@
 package io.balsa.bench.peers.system;
 
-/** A system that is also a key-value store with etcd's API. Its keys have numbers, which start at 0. Threading: one thread. */
+/** A system that is also a key-value store. Its keys have numbers, which start at 0. Threading: one thread. */
 public interface StoreSystem extends PeerSystem {
+    /** Returns whether this store can run a kind of load. */
+    boolean supports(StoreLoad.Kind kind);
+
     /**
      * Writes the given number of keys, starting at key 0, and waits until they are stored.
      *
@@ -10,7 +13,7 @@ public interface StoreSystem extends PeerSystem {
     void fill(PeerSetup setup, int keys, int valueBytes);
 
     /**
-     * Opens {@link PeerSetup#clients} connections to the leader. Each connection has at most one outstanding request.
+     * Opens {@link PeerSetup#clients} connections to the leader. With etcd's API, each connection has at most one outstanding request.
      *
      * @throws IllegalStateException if the client finds no leader within {@link PeerSetup#CONNECT_TIMEOUT}
      */

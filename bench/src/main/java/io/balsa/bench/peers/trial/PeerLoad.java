@@ -97,7 +97,8 @@ public record PeerLoad(
 
     private String plainWords() {
         if (store != null) {
-            return store.words();
+            return store.words()
+                    + (store.kind() == StoreLoad.Kind.YCSB_A ? ", " + Format.count(outstanding) + " outstanding" : "");
         }
         if (logMegabytes > 0) {
             return Format.count(logMegabytes) + " MB of log";

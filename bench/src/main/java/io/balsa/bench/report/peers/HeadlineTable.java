@@ -1,8 +1,8 @@
 package io.balsa.bench.report.peers;
 
-import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.Format;
@@ -62,8 +62,9 @@ public final class HeadlineTable {
     }
 
     private String option() {
-        if (run.plan().balsa().equals(PeerModules.GATEWAY)) {
-            return "--etcd-api";
+        final StoreLoad store = run.plan().loads().get(0).store();
+        if (store != null) {
+            return store.kind() == StoreLoad.Kind.YCSB_A ? "--ycsb " + store.keys() : "--etcd-api";
         }
         return run.plan().durable() ? "--mode durable" : "--mode memory";
     }

@@ -26,6 +26,11 @@ abstract class EtcdApiSystem implements StoreSystem {
     private static final int OUTSTANDING_TXNS = 8;
 
     @Override
+    public final boolean supports(final StoreLoad.Kind kind) {
+        return kind != StoreLoad.Kind.YCSB_A;
+    }
+
+    @Override
     public final PeerClient connect(final PeerSetup setup, final int commandBytes) {
         return new EtcdClient(setup, commandBytes);
     }

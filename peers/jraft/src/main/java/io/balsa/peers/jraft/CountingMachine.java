@@ -2,23 +2,38 @@ package io.balsa.peers.jraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.rpc.RpcContext;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts commands. The answer contains the first 8 bytes of the command, followed by the count.
  *
  * <p>Threading: the thread on which JRaft applies commands.
  */
-final class CountingMachine extends StateMachineAdapter {
+final class CountingMachine extends JraftMachine {
     private long count;
 
+    /** The commands for this state machine. */
+    record Commands(int commandBytes) implements Requests {
+        @Override
+        public byte[] request(final long tag) {
+            return ByteBuffer.allocate(commandBytes).putLong(tag).array();
+        }
+
+        @Override
+        public @Nullable String failure(final long tag, final DirectBuffer answer) {
+            return answer.getLong(Long.BYTES, ByteOrder.BIG_ENDIAN) == Request.NOT_APPLIED ? "not applied" : null;
+        }
+    }
+
     /** A command from a client of this node. */
-    static final class Request implements Closure {
+    private static final class Request implements Closure {
         /** Value of {@code count} if the command was not applied. */
         static final long NOT_APPLIED = -1;
 
@@ -52,14 +67,8 @@ final class CountingMachine extends StateMachineAdapter {
         }
     }
 
-    /** Saves nothing, because no measurement depends on the count after a restart. */
     @Override
-    public void onSnapshotSave(final SnapshotWriter writer, final Closure done) {
-        done.run(Status.OK());
-    }
-
-    @Override
-    public boolean onSnapshotLoad(final SnapshotReader reader) {
-        return true;
+    void onRequest(final Node node, final RpcContext client, final byte[] command) {
+        node.apply(new Task(ByteBuffer.wrap(command), new Request(client, command)));
     }
 }

@@ -8,27 +8,27 @@ import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.system.PeerSetup;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends commands to the leader through JRaft's remoting. */
+/** Sends requests to the leader through JRaft's remoting. */
 final class JraftClient extends CallbackClient {
     private static final long PAUSE_NS = 20_000_000;
     private static final int LOOK_TIMEOUT_MS = 1_000;
     private static final int ANSWER_TIMEOUT_MS = 10_000;
 
     private final CliClientServiceImpl service = new CliClientServiceImpl();
-    private final int commandBytes;
+    private final Requests requests;
     private final PeerSetup setup;
     private Endpoint leader;
     private volatile boolean isLeaderLost;
 
-    JraftClient(final PeerSetup setup, final int commandBytes) {
+    JraftClient(final PeerSetup setup, final Requests requests) {
         this.setup = setup;
-        this.commandBytes = commandBytes;
+        this.requests = requests;
         RouteTable.getInstance().updateConfiguration(JraftSystem.GROUP, JraftSystem.members(setup));
         service.init(new CliOptions());
         leader = awaitLeader();
@@ -66,13 +66,10 @@ final class JraftClient extends CallbackClient {
             leader = awaitLeader();
             isLeaderLost = false;
         }
-        // Use a new array for each command, because the client keeps the bytes until it has sent them.
-        final byte[] command = new byte[commandBytes];
-        ByteBuffer.wrap(command).putLong(tag);
         final InvokeCallback callback =
-                (answer, error) -> onAnswered(tag, error == null ? failure(answer) : error.toString());
+                (answer, error) -> onAnswered(tag, error == null ? failure(tag, answer) : error.toString());
         try {
-            service.getRpcClient().invokeAsync(leader, new Payload(command), callback, ANSWER_TIMEOUT_MS);
+            service.getRpcClient().invokeAsync(leader, new Payload(requests.request(tag)), callback, ANSWER_TIMEOUT_MS);
         } catch (final RemotingException e) {
             // The command was not sent, because too many commands are outstanding, or the leader is gone.
             isLeaderLost = true;
@@ -91,9 +88,8 @@ final class JraftClient extends CallbackClient {
         onAnswer(tag, failure);
     }
 
-    private static @Nullable String failure(final Object answer) {
-        final long count = ByteBuffer.wrap(((Payload) answer).bytes()).getLong(Long.BYTES);
-        return count == CountingMachine.Request.NOT_APPLIED ? "not applied" : null;
+    private @Nullable String failure(final long tag, final Object answer) {
+        return requests.failure(tag, new UnsafeBuffer(((Payload) answer).bytes()));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.balsa.peers.jraft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
@@ -11,7 +10,6 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.balsa.bench.peers.system.PeerSetup;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,14 +20,18 @@ final class JraftNode {
     private JraftNode() {}
 
     public static void main(final String[] arguments) throws InterruptedException {
+        run(arguments, new CountingMachine());
+    }
+
+    static void run(final String[] arguments, final JraftMachine machine) throws InterruptedException {
         final int self = Integer.parseInt(arguments[0]);
         final PeerSetup setup = PeerSetup.parse(arguments);
         System.setProperty("bolt.tcp.server.idle.interval", Long.toString(PeerSetup.LONGEST_REST.toMillis()));
         final PeerId member = JraftSystem.member(setup, self);
         final CompletableFuture<Node> node = new CompletableFuture<>();
         final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(JraftSystem.listener(setup, self));
-        server.registerProcessor(new Commands(node));
-        node.complete(new RaftGroupService(JraftSystem.GROUP, member, options(setup, self), server).start());
+        server.registerProcessor(new Processor(node, machine));
+        node.complete(new RaftGroupService(JraftSystem.GROUP, member, options(setup, self, machine), server).start());
         if (!setup.killsNodes()) {
             keepFirstLeader(node.join());
         }
@@ -49,12 +51,12 @@ final class JraftNode {
         node.resetElectionTimeoutMs(timeoutMs);
     }
 
-    private static NodeOptions options(final PeerSetup setup, final int self) {
+    private static NodeOptions options(final PeerSetup setup, final int self, final JraftMachine machine) {
         final Path data = setup.data(self);
         final RaftOptions raft = new RaftOptions();
         raft.setSync(setup.durable());
         final NodeOptions options = new NodeOptions();
-        options.setFsm(new CountingMachine());
+        options.setFsm(machine);
         options.setLogUri(data.resolve("log").toString());
         options.setRaftMetaUri(data.resolve("meta").toString());
         options.setSnapshotUri(data.resolve("snapshot").toString());
@@ -66,13 +68,11 @@ final class JraftNode {
         return options;
     }
 
-    /** Passes commands from clients to the node. The node rejects them if it is not the leader. */
-    private record Commands(CompletableFuture<Node> node) implements RpcProcessor<Payload> {
+    /** Receives the requests of clients. The node rejects commands if it is not the leader. */
+    private record Processor(CompletableFuture<Node> node, JraftMachine machine) implements RpcProcessor<Payload> {
         @Override
-        public void handleRequest(final RpcContext client, final Payload command) {
-            node.join()
-                    .apply(new Task(
-                            ByteBuffer.wrap(command.bytes()), new CountingMachine.Request(client, command.bytes())));
+        public void handleRequest(final RpcContext client, final Payload request) {
+            machine.onRequest(node.join(), client, request.bytes());
         }
 
         @Override

@@ -57,6 +57,6 @@ public final class JraftSystem implements PeerSystem {
 
     @Override
     public PeerClient connect(final PeerSetup setup, final int commandBytes) {
-        return new JraftClient(setup, commandBytes);
+        return new JraftClient(setup, new CountingMachine.Commands(commandBytes));
     }
 }
