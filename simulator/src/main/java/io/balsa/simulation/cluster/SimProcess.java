@@ -8,6 +8,7 @@ import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.safety.ActingLeaderChecker;
 import io.balsa.simulation.safety.NodeWatch;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -66,6 +67,8 @@ final class SimProcess {
     void start(final SimEnvironment environment, final NodeConfig config, final StateMachine stateMachine) {
         final SimDisk disk = machine.disk();
         final long readBefore = disk.readBytes();
+        // A state machine on disk may shorten its files after it has read them.
+        final long heldBefore = stateMachine instanceof DiskStateMachine ? disk.usedBytes() : 0;
         try {
             node = SteppedNode.launch(environment, config, stateMachine, (nodeId, reason) -> fail(reason));
         } catch (final RuntimeException | Error e) {
@@ -73,7 +76,7 @@ final class SimProcess {
             return;
         }
         final long read = disk.readBytes() - readBefore;
-        final long mostRead = MOST_READS * disk.usedBytes() + SMALL_FILES_BYTES;
+        final long mostRead = MOST_READS * Math.max(heldBefore, disk.usedBytes()) + SMALL_FILES_BYTES;
         SimViolation.require(
                 read <= mostRead,
                 BoundedMemoryChecker.PROPERTY,
