@@ -46,6 +46,8 @@ final class LargeState {
     public static void main(final String[] arguments) throws Exception {
         final List<String> flags =
                 new ArrayList<>(List.of("-Xmx128m", "-XX:MaxDirectMemorySize=256m", "-XX:+UseSerialGC"));
+        // The default would keep 5 GB of these long commands, and the follower would need no snapshot.
+        flags.add("-Dnode.log.tail.entries=1000");
         final List<Long> sizes = new ArrayList<>();
         for (final String argument : arguments) {
             if (argument.contains("=")) {
