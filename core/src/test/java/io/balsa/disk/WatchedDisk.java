@@ -1,10 +1,10 @@
 package io.balsa.disk;
 
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.function.UnaryOperator;
 
 /** The disk of the machine. Before each operation on a file, it calls a method of the test. */
 public final class WatchedDisk {

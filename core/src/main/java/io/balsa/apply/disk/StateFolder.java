@@ -90,8 +90,9 @@ final class StateFolder {
         }
         // The log was deleted, or the state was copied here. It may be the only copy of its data.
         if (stateIndex > lastIndex && (last == null || last.incarnation() != owner.incarnation())) {
-            throw new StorageException("the state is ahead of the log, and was not written with this log: folder=" + path + ", stateIndex=" + stateIndex
-                    + ", lastIndex=" + lastIndex + "; restore the rest of its data directory, or " + DiskState.REBUILD);
+            throw new StorageException("the state is ahead of the log, and was not written with this log: folder="
+                    + path + ", stateIndex=" + stateIndex + ", lastIndex=" + lastIndex
+                    + "; restore the rest of its data directory, or " + DiskState.REBUILD);
         }
         if (last == null || last.lastIndex() != stateIndex) {
             return "the record of its last batch is missing or damaged";
