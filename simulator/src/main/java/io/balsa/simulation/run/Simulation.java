@@ -109,6 +109,19 @@ final class Simulation {
         if (comparisons != null) {
             cluster.host(comparisons);
         }
+        enableFeatures(plan, seed);
+        zoneOperator = plan.hasZones() ? new ZoneOperator(cluster, plan.stormNs()) : null;
+        witnessOperator = plan.hasWitnesses() ? new WitnessOperator(cluster, plan.stormNs()) : null;
+        injector = new FaultInjector(cluster);
+        injector.plan(faults);
+        isQuiet = plan.isQuiet();
+        onlyStalls = plan.onlyStalls();
+        stormNs = plan.stormNs();
+        leavesOutAMinority = plan.leavesOutAMinority();
+        fillsDisks = plan.fillsDisks();
+    }
+
+    private void enableFeatures(final FaultPlan plan, final long seed) {
         if (plan.keepsStateOnDisk()) {
             cluster.settings().keepStateOnDisk();
         }
@@ -134,15 +147,6 @@ final class Simulation {
         if (plan.movesNodes()) {
             cluster.announceAddresses();
         }
-        zoneOperator = plan.hasZones() ? new ZoneOperator(cluster, plan.stormNs()) : null;
-        witnessOperator = plan.hasWitnesses() ? new WitnessOperator(cluster, plan.stormNs()) : null;
-        injector = new FaultInjector(cluster);
-        injector.plan(faults);
-        isQuiet = plan.isQuiet();
-        onlyStalls = plan.onlyStalls();
-        stormNs = plan.stormNs();
-        leavesOutAMinority = plan.leavesOutAMinority();
-        fillsDisks = plan.fillsDisks();
     }
 
     private void planIdleTimes(final long untilNs) {

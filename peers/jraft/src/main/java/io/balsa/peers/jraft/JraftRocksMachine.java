@@ -93,7 +93,8 @@ final class JraftRocksMachine extends JraftMachine {
 
     /** Ends the process, so that the run reports the error. JRaft would only log an exception. */
     private static void stop(final RocksDBException cause) {
-        System.err.println("stopped: " + cause);
+        final System.Logger logger = System.getLogger(JraftRocksMachine.class.getName());
+        logger.log(System.Logger.Level.ERROR, "stopped", cause);
         Runtime.getRuntime().halt(1);
     }
 }
