@@ -13,6 +13,10 @@ import org.rocksdb.Snapshot;
 /** Makes each call of the service atomic. The database can undo writes. Timers and events cannot be undone, so they wait for the end of the call. */
 final class CallBatch implements Batch {
     private final List<Runnable> effects = new ArrayList<>();
+    /** The view of the late answer that this thread writes. Such a thread must not touch the batch, which commands change meanwhile. */
+    @SuppressWarnings("ThreadLocalUsage") // An answer may read several state machines.
+    private final ThreadLocal<@Nullable View> lateView = new ThreadLocal<>();
+
     private @Nullable Database database;
     private @Nullable Timers timers;
     private @Nullable Events events;
@@ -54,9 +58,12 @@ final class CallBatch implements Batch {
         }
         final long timeMs = timeMs();
         open.parallelReads().answer(response, (snapshot, late) -> {
+            final View view = new View(open, snapshot, timeMs);
+            lateView.set(view);
             try {
-                answer.accept(new View(open, snapshot, timeMs), late);
+                answer.accept(view, late);
             } finally {
+                lateView.remove();
                 open.checkIntact();
             }
         });
@@ -84,17 +91,25 @@ final class CallBatch implements Batch {
 
     @Override
     public byte @Nullable [] get(final byte[] key) {
-        return database().get(key);
+        final View view = lateView.get();
+        return view != null ? view.get(key) : database().get(key);
     }
 
     @Override
     public List<Map.Entry<byte[], byte[]>> scan(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        return database().scan(null, from, untilExclusive, limit);
+        final View view = lateView.get();
+        return view != null
+                ? view.scan(from, untilExclusive, limit)
+                : database().scan(null, from, untilExclusive, limit);
     }
 
     @Override
     public long timeMs() {
+        final View view = lateView.get();
+        if (view != null) {
+            return view.timeMs();
+        }
         return timers == null ? 0 : timers.timeMs();
     }
 
@@ -113,6 +128,11 @@ final class CallBatch implements Batch {
     @Override
     public void schedule(final long timerId, final long timeMs) {
         final Timers target = declared(timers, "TimedStateMachine");
+        // An effect must not fail, because the effects before it cannot be undone.
+        if (timeMs == Timers.NOT_SCHEDULED) {
+            throw new IllegalArgumentException("the expiry time of a timer is invalid: timerId=" + timerId + ", timeMs="
+                    + timeMs + "; cancel a timer that must never expire");
+        }
         effects.add(() -> target.schedule(timerId, timeMs));
     }
 
@@ -149,16 +169,40 @@ final class CallBatch implements Batch {
         }
     }
 
-    private record View(Database database, Snapshot snapshot, long timeMs) implements StateReader {
+    private final class View implements StateReader {
+        private final Database source;
+        private final Snapshot snapshot;
+        private final long timeMs;
+
+        View(final Database source, final Snapshot snapshot, final long timeMs) {
+            this.source = source;
+            this.snapshot = snapshot;
+            this.timeMs = timeMs;
+        }
+
+        /** A read from a released snapshot can crash the JVM. */
+        private Snapshot heldSnapshot() {
+            if (!equals(lateView.get())) {
+                throw new IllegalStateException(
+                        "the state of a query is used outside its answer; do not keep it, or pass it to another thread");
+            }
+            return snapshot;
+        }
+
+        @Override
+        public long timeMs() {
+            return timeMs;
+        }
+
         @Override
         public byte @Nullable [] get(final byte[] key) {
-            return database.get(snapshot, key);
+            return source.get(heldSnapshot(), key);
         }
 
         @Override
         public List<Map.Entry<byte[], byte[]>> scan(
                 final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-            return database.scan(snapshot, from, untilExclusive, limit);
+            return source.scan(heldSnapshot(), from, untilExclusive, limit);
         }
     }
 }

@@ -58,6 +58,7 @@ final class Database {
     private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 12);
 
     private long index;
+    private long deletedUntilIndex;
     private long changesHash;
     private long unwrittenBytes;
     private long writes;
@@ -267,7 +268,11 @@ final class Database {
     void deleteRecords(final long untilIndexExclusive) {
         checkIntact();
         try {
-            rocks.deleteRange(ofNode, writing, keyOf(0), keyOf(untilIndexExclusive));
+            // The ranges must not overlap: a flush cuts n nested ranges into n * n / 2 pieces.
+            if (untilIndexExclusive > deletedUntilIndex) {
+                rocks.deleteRange(ofNode, writing, keyOf(deletedUntilIndex), keyOf(untilIndexExclusive));
+                deletedUntilIndex = untilIndexExclusive;
+            }
         } catch (final RocksDBException e) {
             throw fail(e);
         }

@@ -130,6 +130,8 @@ class RocksStateMachineTest {
         reject(command);
         assertThatThrownBy(() -> machine.run(command.andThen(batch -> batch.send(3, new byte[Events.MAX_LENGTH + 1]))))
                 .hasMessageContaining("too long");
+        assertThatThrownBy(() -> machine.run(command.andThen(batch -> batch.schedule(5, Timers.NOT_SCHEDULED))))
+                .hasMessageContaining("timerId=5");
         machine.run(command);
 
         assertThat(calls).containsExactly("schedule", "send", "cancel");
@@ -150,12 +152,34 @@ class RocksStateMachineTest {
                 response,
                 (state, late) -> seen.addAll(
                         List.of(state.get(KEY), state.scan(KEY, null, 1).get(0).getValue())));
+        final List<StateReader> kept = new ArrayList<>();
+        machine.later(response, (state, late) -> {
+            kept.add(state);
+            seen.add(machine.state().get(KEY));
+            seen.add(machine.state().scan(KEY, null, 1).get(0).getValue());
+        });
         machine.run(batch -> batch.delete(KEY));
         machine.later(response, (state, late) -> seen.add(state.get(KEY)));
         write(2);
         open.forEach(answer -> answer.accept(response));
 
-        assertThat(seen).containsExactly(null, KEY, KEY);
+        assertThat(seen).containsExactly(null, KEY, KEY, KEY, KEY);
+        assertThatThrownBy(() -> kept.get(0).get(KEY)).hasMessageContaining("outside its answer");
+        assertThatThrownBy(() -> kept.get(0).scan(KEY, null, 1)).hasMessageContaining("outside its answer");
+    }
+
+    @Test
+    void shouldDeleteEachRecordOnlyOnce() throws IOException {
+        machine.deleteRecords(10);
+        // No node writes below a deletion. This record shows whether the next deletion overlaps the first.
+        write(5);
+        write(15);
+        write(20);
+
+        machine.deleteRecords(20);
+
+        assertThat(machine.readRecord(0)).hasSize(5);
+        assertThat(machine.readRecord(6)).hasSize(20);
     }
 
     @Test
