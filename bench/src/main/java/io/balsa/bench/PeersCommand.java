@@ -274,6 +274,7 @@ final class PeersCommand implements Callable<Integer> {
         System.out.print(TextTables.render(headline.table()));
         System.out.println(headline.caption());
         run.warmups().forEach(System.out::println);
+        run.unreachedLoads().forEach(System.out::println);
         run.withoutFigures()
                 .forEach(system -> System.out.println("not measured: " + system.system() + ": " + system.reason()));
         System.out.println(

@@ -2,10 +2,12 @@ package io.balsa.bench.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
 import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.result.Schema;
 import java.util.ArrayList;
@@ -95,6 +97,28 @@ public record PeersRecord(
                 + (shares.containsKey(title)
                         ? "; compiler: up to " + Format.share(shares.get(title)) + " of a load"
                         : "")));
+        return lines;
+    }
+
+    /** Returns one line for each system and closed loop in which fewer than half of the requested commands were outstanding. */
+    public List<String> unreachedLoads() {
+        final Map<String, Double> reached = new TreeMap<>();
+        for (final PeerTrial trial : trials) {
+            for (final LoadFigures figures : trial.loads()) {
+                final LatencySummary latency = figures.latency();
+                if (latency == null || figures.failure() != null || figures.load().kills()) {
+                    continue;
+                }
+                // Little's law.
+                final double outstanding = figures.commandsPerSecond() * latency.meanNs() / 1e9;
+                if (outstanding < figures.load().outstanding() / 2.0) {
+                    reached.merge(trial.title() + ": " + figures.load().words(), outstanding, Math::max);
+                }
+            }
+        }
+        final List<String> lines = new ArrayList<>();
+        reached.forEach((load, count) ->
+                lines.add("%s: the clients kept only %,.0f outstanding; raise --clients".formatted(load, count)));
         return lines;
     }
 

@@ -22,4 +22,12 @@ class PeersRecordTest {
         assertThat(found.plan()).isEqualTo(run.plan());
         assertThat(found.trials()).isEqualTo(run.trials());
     }
+
+    /** In each load of the sample, the rate times the mean latency is 10. */
+    @Test
+    void shouldNameOnlyTheClosedLoopsThatTheClientsDidNotFill(@TempDir final Path place) throws IOException {
+        assertThat(SamplePeers.write(place).read().unreachedLoads())
+                .hasSize(3)
+                .allMatch(line -> line.endsWith(": 256 outstanding: the clients kept only 10 outstanding; raise --clients"));
+    }
 }

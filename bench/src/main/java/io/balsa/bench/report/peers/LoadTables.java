@@ -99,6 +99,7 @@ final class LoadTables {
         final Table table = new Table("Machine", "<fact", "<value");
         table.row("processor time", String.join("; ", MachineFacts.disturbances(run)));
         run.warmups().forEach(line -> table.row("warm-up", line));
+        run.unreachedLoads().forEach(line -> table.row("load not reached", line));
         for (final MachineProbe probe : run.probes()) {
             table.row(
                     "disk and loopback " + probe.name(),
