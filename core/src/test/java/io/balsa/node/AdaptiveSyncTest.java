@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -34,6 +35,7 @@ class AdaptiveSyncTest {
 
     private final AtomicLong nowNs = new AtomicLong(MILLI_NS);
     private final Semaphore disk = new Semaphore(0);
+    private final AtomicInteger fatalErrors = new AtomicInteger();
     private RaftNode node;
     private BalsaClient client;
     private BalsaClient reader;
@@ -58,7 +60,7 @@ class AdaptiveSyncTest {
                 new MachineEnvironment(WatchedDisk.ofForces(this::onDisk), this::readClock),
                 config,
                 new Machine(),
-                FatalErrorPolicy.log());
+                (nodeId, reason) -> fatalErrors.incrementAndGet());
         Spin.until(() -> nowNs.addAndGet(MILLI_NS) > 0
                 && node.status().role() == Role.LEADER
                 && node.status().commitIndex() > 0);
@@ -109,16 +111,19 @@ class AdaptiveSyncTest {
         node.awaitStop();
 
         assertThat(node.failure()).hasMessageContaining("could not be synced");
+        assertThat(fatalErrors).hasValue(1);
         assertThat(node.status().commitIndex()).isEqualTo(commitIndex);
     }
 
     @Test
-    void shouldStopBeforeTheSyncEndsWhenTheCycleFails() {
+    void shouldStopBeforeTheSyncEndsWhenTheCycleFails() throws InterruptedException {
         assertThat(stall()).isNotDone();
 
         cycleFails = true;
-        Spin.until(() -> node.failure() != null);
+        node.awaitStop();
 
+        assertThat(node.failure()).hasMessage("planted failure");
+        assertThat(fatalErrors).hasValue(1);
         assertThat(node.status().role()).isNotEqualTo(Role.LEADER);
     }
 

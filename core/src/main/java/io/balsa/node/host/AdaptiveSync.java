@@ -83,6 +83,11 @@ final class AdaptiveSync {
         return new SyncAgent();
     }
 
+    /** Returns whether the duty cycle has ended on the sync thread. The main thread may then still wait for the disk. */
+    boolean hasEndedOnSyncThread() {
+        return end != null;
+    }
+
     /** Inline syncs must be more frequent than the looks of the sync thread. They must not delay queries, which need no disk. */
     private void judgeLoad(final long nowNs) {
         final long syncs = sync.syncCount() - syncsBefore;

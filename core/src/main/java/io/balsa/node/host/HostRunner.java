@@ -37,6 +37,7 @@ public final class HostRunner implements AutoCloseable {
     private final Runnable closeClient;
     private final FatalErrorPolicy fatalErrors;
     private final HostThreads threads;
+    private final @Nullable AdaptiveSync adaptiveSync;
     private final @Nullable AgentRunner dutyCycle;
     private final @Nullable AgentRunner syncCycle;
     private final @Nullable AgentRunner segmentCycle;
@@ -67,10 +68,11 @@ public final class HostRunner implements AutoCloseable {
         final boolean threaded = config.threadingMode() != ThreadingMode.INVOKER;
         final boolean ownDiskThreads = PartSettings.hasDiskThreads(config);
         if (config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC && config.syncPolicy() != SyncPolicy.NEVER) {
-            final AdaptiveSync shared = host.newAdaptiveSync();
-            dutyCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, shared.mainAgent());
-            syncCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, shared.syncAgent());
+            adaptiveSync = host.newAdaptiveSync();
+            dutyCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, adaptiveSync.mainAgent());
+            syncCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, adaptiveSync.syncAgent());
         } else {
+            adaptiveSync = null;
             dutyCycle =
                     threaded ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, host.dutyCycle()) : null;
             syncCycle = ownDiskThreads
@@ -232,7 +234,8 @@ public final class HostRunner implements AutoCloseable {
             onError(new IllegalStateException("a thread of the node was interrupted, so the node stops: thread="
                     + Thread.currentThread().getName() + "; use close() to stop a node"));
         }
-        if (runner == dutyCycle && failure.get() != null) {
+        final boolean hasCycleMoved = adaptiveSync != null && adaptiveSync.hasEndedOnSyncThread();
+        if (runner == (hasCycleMoved ? syncCycle : dutyCycle) && failure.get() != null) {
             tellFailureOnAnotherThread();
         }
     }
