@@ -251,11 +251,20 @@ open_cache() {
   CACHE=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
   CACHE=${BALSA_CACHE:-${CACHE:+$CACHE/balsa}}
   case $CACHE in '' | [!/]* | *:*) return 1 ;; esac
-  if ! [ -d "$CACHE" ]; then
-    # Under sudo, HOME may belong to another user, who could not use folders of root.
-    { [ -n "${BALSA_CACHE:-}" ] || [ -O "${XDG_CACHE_HOME:-$HOME}" ]; } && (umask 077 && mkdir -p "$CACHE" 2>/dev/null) || return 1
-  fi
-  [ -n "$(find "$CACHE" -prune -type d -user "$EUID" ! -perm -020 ! -perm -002 2>/dev/null)" ]
+  # Under sudo, HOME may belong to another user, who could not use folders of root.
+  [ -n "${BALSA_CACHE:-}" ] || [ -O "${XDG_CACHE_HOME:-$HOME}" ] || return 1
+  [ -d "$CACHE" ] || (umask 077 && mkdir -p "$CACHE" 2>/dev/null) || return 1
+  # Another user who controls a link or a parent folder could replace the folder after this check.
+  local path parents=()
+  ! [ -L "${CACHE%/}" ] && path=$(cd -P "$CACHE" 2>/dev/null && pwd) && [[ $path != *:* ]] || return 1
+  CACHE=$path
+  while [ -n "$path" ]; do
+    path=${path%/*}
+    parents+=("${path:-/}")
+  done
+  [ -z "$(find "${parents[@]}" -prune \( ! -user "$EUID" ! -user 0 -o \
+    ! -perm -1000 \( -perm -002 -o -perm -020 ! -group "${GROUPS[0]}" \) \) 2>&1)" ] &&
+    [ -n "$(find "$CACHE" -prune -type d -user "$EUID" ! -perm -020 ! -perm -002 2>/dev/null)" ]
 }
 
 # find_cached JAR: sets CACHED to the entry of the cache for this jar and this Java. Fails if there is none. An entry has a copy of the
@@ -264,7 +273,8 @@ find_cached() {
   local built_by
   JAVA_BUILD=
   read -r -d '' JAVA_BUILD 2>/dev/null <"$JAVA_HOME/release" || true
-  JAVA_BUILD=$JAVA_HOME$JAVA_BUILD
+  # An archive contains the path of its jar, so it does not fit after a move.
+  JAVA_BUILD=$CACHE$JAVA_HOME$JAVA_BUILD
   for CACHED in "$CACHE"/classes.??????; do
     built_by=
     read -r -d '' built_by 2>/dev/null <"$CACHED/java" || true
@@ -272,6 +282,22 @@ find_cached() {
     if [ "$built_by" = "$JAVA_BUILD" ] && [ -s "$CACHED/classes.jsa" ] && cmp -s "$1" "$CACHED/balsa.jar" 2>/dev/null; then
       return 0
     fi
+  done
+  return 1
+}
+
+# has_little_memory ROOT: reads control groups in the format of /proc/self/cgroup. Returns whether one of them, or a group above, has less
+# than 2 GiB. The groups are mounted at ROOT.
+has_little_memory() {
+  local group file limit
+  while IFS=: read -r _ _ group; do
+    group=$group/
+    while [[ $group == */* ]]; do
+      group=${group%/*}
+      for file in "$1$group/memory.max" "$1/memory$group/memory.limit_in_bytes"; do
+        ! { read -r limit <"$file" && [ "$limit" -lt $((2 << 30)) ]; } 2>/dev/null || return 0
+      done
+    done
   done
   return 1
 }
@@ -284,10 +310,8 @@ fill_cache() {
     for descriptor in /dev/fd/*; do
       [ "${descriptor##*/}" -le 2 ] || eval "exec ${descriptor##*/}>&-"
     done
-    # In a small container, the extra memory could get the node killed.
-    for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
-      ! { read -r limit <"$file" && [ "$limit" -lt $((2 << 30)) ]; } || exit
-    done
+    # In a small container or service, the extra memory could get the node killed.
+    if has_little_memory /sys/fs/cgroup </proc/self/cgroup; then exit; fi
     find "$CACHE/classes-attempt" -prune -mmin +30 -exec rmdir {} + || true
     mkdir "$CACHE/classes-attempt" || exit
     nice -n 19 "$SCRIPTS/cache" "$1" &

@@ -204,8 +204,8 @@ class ScriptsTest {
         Files.createDirectory(cache().resolve("classes-attempt"));
     }
 
-    private Path cache() {
-        return folder.resolve("my cache");
+    private Path cache() throws IOException {
+        return folder.toRealPath().resolve("my cache");
     }
 
     private List<Path> archives() throws IOException {
@@ -225,7 +225,19 @@ class ScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jar", "release", "build of Java", "shared folder", "killed", "flag", "off"})
+    @ValueSource(
+            strings = {
+                "jar",
+                "release",
+                "build of Java",
+                "shared folder",
+                "shared parent",
+                "link",
+                "moved",
+                "killed",
+                "flag",
+                "off"
+            })
     void shouldRunSilentlyWithoutTheArchiveWhenItDoesNotFit(final String change)
             throws IOException, InterruptedException {
         final Path home = checkoutWithArchive();
@@ -239,6 +251,12 @@ class ScriptsTest {
             case "build of Java" -> Files.setLastModifiedTime(java.resolve("bin/java"), FileTime.fromMillis(0));
             case "shared folder" ->
                 Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString("rwxrwx---"));
+            case "shared parent" -> Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+            case "link" -> Files.createSymbolicLink(cache(), Files.move(cache(), folder.resolve("other")));
+            case "moved" ->
+                variables.put(
+                        "BALSA_CACHE",
+                        Files.move(cache(), folder.resolve("other")).toString());
             case "killed" -> Files.delete(entry.resolve("java"));
             case "flag" -> variables.put("JDK_JAVA_OPTIONS", "-XX:AOTCache=mine");
             default -> variables.put("BALSA_CACHE", change);
@@ -247,7 +265,42 @@ class ScriptsTest {
         assertThat(run(home, "node").output())
                 .startsWith("--add-opens")
                 .endsWith("an argument\n")
-                .doesNotContain(entry.toString());
+                .doesNotContain(entry.getFileName().toString());
+    }
+
+    @Test
+    void shouldGiveJavaThePathOfTheArchiveWithoutLinks() throws IOException, InterruptedException {
+        final Path home = checkoutWithArchive();
+        final Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+        variables.put("BALSA_CACHE", link.resolve(cache().getFileName()).toString());
+
+        assertThat(run(home, "node").output().lines())
+                .contains("-Dbalsa.classes=" + archives().get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0::/, memory.max, 2147483647, true",
+        "0::/, memory.max, 2147483648, false",
+        "0::/, memory.max, max, false",
+        "0::/system.slice/balsa@1.service, system.slice/balsa@1.service/memory.max, 1000, true",
+        "0::/system.slice/balsa@1.service, system.slice/memory.max, 1000, true",
+        "0::/system.slice/balsa@1.service, system.slice/other.service/memory.max, 1000, false",
+        "4:memory:/docker/a, memory/memory.limit_in_bytes, 1000, true",
+        "4:memory:/docker/a, memory/docker/a/memory.limit_in_bytes, 1000, true"
+    })
+    void shouldSeeTheMemoryLimitsOfItsControlGroups(
+            final String group, final String file, final String limit, final boolean isLittle)
+            throws IOException, InterruptedException {
+        final Path home = checkout("home");
+        Files.createDirectories(folder.resolve(file).getParent());
+        Files.writeString(folder.resolve(file), limit + "\n");
+        Files.writeString(folder.resolve("own"), "1:cpu:/\n" + group + "\n");
+        program(home.resolve("scripts/probe"), """
+                bash -euc '. "${0%/*}/lib.sh"; has_little_memory "$1" <"$1/own"' "$0" "$1"
+                """);
+
+        assertThat(run(home, "probe", folder.toString())).isEqualTo(new Outcome(isLittle ? 0 : 1, ""));
     }
 
     @Test
