@@ -2,13 +2,17 @@ package io.balsa.bench.peers.balsa;
 
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.Requests;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
-import org.jspecify.annotations.Nullable;
+import io.balsa.client.ResponseStatus;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
-/** A client of Balsa that sends requests without waiting for answers. A subclass creates the requests, and checks the replies. */
-public abstract class BalsaPort implements PeerClient, ReplyHandler {
+/** A client of Balsa that sends requests without waiting for answers. Its queries are linearizable. */
+public final class BalsaPort implements PeerClient, ReplyHandler {
     /** Limit for the outstanding commands of all clients together. */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
@@ -22,12 +26,16 @@ public abstract class BalsaPort implements PeerClient, ReplyHandler {
 
     private static final int LEAST_BUFFER_BYTES = 16 << 10;
 
+    private final Long2LongHashMap commandTags = new Long2LongHashMap(-1);
+    private final Long2LongHashMap queryTags = new Long2LongHashMap(-1);
+    private final UnsafeBuffer bytes = new UnsafeBuffer();
+    private final Requests requests;
     private final PipelinedClient client;
     private AnswerHandler handler = (tag, failure) -> {};
 
     /** Connects to the leader. */
-    @SuppressWarnings("this-escape") // No reply arrives before the first request.
-    protected BalsaPort(final PeerSetup setup, final int commandBytes) {
+    public BalsaPort(final PeerSetup setup, final int commandBytes, final Requests requests) {
+        this.requests = requests;
         client = new PipelinedClient(
                 ClientConfig.builder()
                         .members(setup.addresses(BalsaSystem.CLIENT_PORT))
@@ -48,14 +56,43 @@ public abstract class BalsaPort implements PeerClient, ReplyHandler {
         return Math.max(least, total / setup.clients());
     }
 
-    /** Returns the client that takes the requests. */
-    protected final PipelinedClient client() {
-        return client;
+    @Override
+    public boolean offer(final long tag) {
+        final byte[] request = requests.request(tag);
+        final boolean isQuery = requests.isQuery(request);
+        bytes.wrap(request);
+        final long sequence =
+                isQuery ? client.offerQuery(bytes, 0, request.length) : client.offerCommand(bytes, 0, request.length);
+        if (sequence >= 0) {
+            (isQuery ? queryTags : commandTags).put(sequence, tag);
+        }
+        return sequence >= 0;
     }
 
-    /** Passes a reply to the load. The failure is null for a correct reply. */
-    protected final void onAnswer(final long tag, final @Nullable String failure) {
-        handler.onAnswer(tag, failure);
+    @Override
+    public void onCommandReply(
+            final long sequence,
+            final ResponseStatus status,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        bytes.wrap(buffer, offset, length);
+        check(commandTags.remove(sequence), status);
+    }
+
+    @Override
+    public void onQueryReply(
+            final long sequence,
+            final ResponseStatus status,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        bytes.wrap(buffer, offset, length);
+        check(queryTags.remove(sequence), status);
+    }
+
+    private void check(final long tag, final ResponseStatus status) {
+        handler.onAnswer(tag, status == ResponseStatus.OK ? requests.failure(tag, bytes) : status.name());
     }
 
     @Override

@@ -34,6 +34,6 @@ public final class BalsaSystem implements PeerSystem {
 
     @Override
     public PeerClient connect(final PeerSetup setup, final int commandBytes) {
-        return new CountingPort(setup, commandBytes);
+        return new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
     }
 }

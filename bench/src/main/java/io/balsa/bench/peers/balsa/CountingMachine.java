@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.balsa;
 
+import io.balsa.bench.peers.system.Requests;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
@@ -9,6 +10,7 @@ import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts commands, and answers with the first 8 bytes of the command, followed by the count. */
 final class CountingMachine implements StateMachine {
@@ -42,6 +44,26 @@ final class CountingMachine implements StateMachine {
 
     @Override
     public void close() {}
+
+    /** The commands for this state machine. They share one array. */
+    static final class Commands implements Requests {
+        private final UnsafeBuffer command;
+
+        Commands(final int commandBytes) {
+            command = new UnsafeBuffer(new byte[commandBytes]);
+        }
+
+        @Override
+        public byte[] request(final long tag) {
+            command.putLong(0, tag);
+            return command.byteArray();
+        }
+
+        @Override
+        public @Nullable String failure(final long tag, final DirectBuffer answer) {
+            return answer.getLong(0) == tag ? null : "the answer belongs to another command";
+        }
+    }
 
     private record Count(long value) implements StateSnapshot {
         @Override

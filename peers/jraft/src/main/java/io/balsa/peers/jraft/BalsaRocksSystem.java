@@ -1,5 +1,6 @@
 package io.balsa.peers.jraft;
 
+import io.balsa.bench.peers.balsa.BalsaPort;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.util.List;
@@ -26,6 +27,6 @@ public final class BalsaRocksSystem extends RocksSystem {
 
     @Override
     PeerClient open(final PeerSetup setup, final YcsbRequests requests) {
-        return new BalsaRocksClient(setup, requests);
+        return new BalsaPort(setup, YcsbRequests.KEY_LENGTH + requests.valueBytes(), requests);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.peers.jraft;
 
+import io.balsa.bench.peers.system.Requests;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Node;

@@ -1,5 +1,6 @@
 package io.balsa.peers.jraft;
 
+import io.balsa.bench.peers.system.Requests;
 import com.alipay.sofa.jraft.RouteTable;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.CliOptions;

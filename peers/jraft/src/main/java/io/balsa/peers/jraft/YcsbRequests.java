@@ -3,6 +3,7 @@ package io.balsa.peers.jraft;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.bench.load.Ycsb;
+import io.balsa.bench.peers.system.Requests;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
@@ -35,6 +36,11 @@ record YcsbRequests(int records, int valueBytes) implements Requests {
 
     static boolean isRead(final byte[] request) {
         return request.length == KEY_LENGTH;
+    }
+
+    @Override
+    public boolean isQuery(final byte[] request) {
+        return isRead(request);
     }
 
     @Override
