@@ -171,7 +171,7 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /** Copies a snapshot of the node into this folder. The snapshot must be newer than all intact snapshots in the folder. */
-    void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
+    void add(final ArchiveSource node, final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         final long length = SnapshotCopy.lengthOfCopy(disk, snapshot);
         if (freeBytes < length) {
@@ -185,7 +185,7 @@ final class ArchiveFolder implements AutoCloseable {
             // The existing file is damaged. If it were intact, the caller would not add this snapshot.
             disk.delete(copy);
         }
-        snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
+        snapshots.put(copy, SnapshotCopy.copy(disk, node.open(snapshot), copy, progress));
     }
 
     /** Deletes the oldest files until the folder is within its size limit. The remaining files always begin with a snapshot. */

@@ -1,6 +1,8 @@
 package io.balsa.archive;
 
+import io.balsa.disk.DiskFile;
 import io.balsa.snapshot.SnapshotFile;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ public interface ArchiveSource {
     /** Returns the newest snapshot of the node, or null if there is none. */
     @Nullable
     SnapshotFile newestSnapshot();
+
+    /** Opens a snapshot as one file, which stays readable if the node replaces the snapshot. */
+    DiskFile open(SnapshotFile snapshot) throws IOException;
 
     /** Reports a gap: the archive lacks the entries in this range, and continues with a snapshot. Both indexes are inclusive. */
     void onGap(long firstIndex, long lastIndex);

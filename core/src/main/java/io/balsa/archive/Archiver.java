@@ -159,7 +159,7 @@ public final class Archiver implements AutoCloseable {
             return false;
         }
         try {
-            archive.folder().add(snapshot, copiedBytes -> betweenChunks(archive));
+            archive.folder().add(node, snapshot, copiedBytes -> betweenChunks(archive));
             snapshotFailure = null;
             return true;
         } catch (final CancellationException e) {

@@ -48,6 +48,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     private int limit;
     private long remaining;
     private volatile boolean closed;
+    private boolean isFolderKept;
     private @Nullable List<ListedFile> listed;
     private @Nullable OpenFiles openFiles;
 
@@ -168,6 +169,11 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         return Objects.requireNonNull(listed);
     }
 
+    /** Declares that the folder stays until this reader is closed. */
+    void onFolderKept() {
+        isFolderKept = true;
+    }
+
     /** Opens the listed files if necessary, and checks their lengths. */
     OpenFiles openFiles() {
         if (openFiles == null) {
@@ -175,7 +181,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
             if (!head().hasFiles()) {
                 openFiles = OpenFiles.packedIn(file, length, List.of());
             } else if (length == shape.fileLength()) {
-                openFiles = OpenFiles.inFolder(disk, folder(), files());
+                openFiles = OpenFiles.inFolder(disk, folder(), files(), isFolderKept);
             } else if (length == packedLength()) {
                 readPart(shape.endPart());
                 openFiles = OpenFiles.packedIn(file, shape.fileLength(), files());

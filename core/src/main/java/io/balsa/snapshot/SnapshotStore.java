@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -87,8 +88,8 @@ public final class SnapshotStore {
     /** Number of calls of {@link #hideAfter}. */
     private final AtomicInteger discardCount = new AtomicInteger();
 
-    /** The snapshot that was last opened to be loaded. Its folder is kept until the reader is closed. */
-    private volatile @Nullable SnapshotReader loading;
+    /** The readers of snapshots with files. Their folders are kept until they are closed. */
+    private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
 
     private SnapshotStore(
             final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotConfig config)
@@ -146,7 +147,7 @@ public final class SnapshotStore {
         final List<Path> files = filesOf(SNAPSHOT);
         for (int i = files.size() - 1; i >= 0; i--) {
             final Path file = files.get(i);
-            try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
+            try (SnapshotReader reader = newReader(file)) {
                 if (whole.isEmpty()) {
                     // Verify the whole file now, while the node can still fall back to an older snapshot.
                     reader.verifyChunks(bytes -> {});
@@ -319,19 +320,27 @@ public final class SnapshotStore {
     }
 
     /**
-     * Opens a snapshot for reading and checks its head and end.
+     * Opens a snapshot for reading and checks its head and end. Its folder is kept while the reader is open.
      *
      * @throws StorageException if the snapshot is damaged, cannot be opened, or needs more memory than available; the last two causes can
      *     be temporary
      */
     public SnapshotReader newReader(final SnapshotFile file) {
-        return SnapshotReader.open(disk, file.path());
+        return newReader(file.path());
     }
 
-    /** Same as {@link #newReader}, and keeps the snapshot's folder while the reader is open. For one snapshot at a time. */
+    private SnapshotReader newReader(final Path file) {
+        final SnapshotReader reader = SnapshotReader.open(disk, file);
+        if (reader.head().hasFiles()) {
+            reader.onFolderKept();
+            readers.add(reader);
+        }
+        return reader;
+    }
+
+    /** Same as {@link #newReader(SnapshotFile)}, but fails if another thread may already be deleting the folder. */
     public SnapshotReader openToLoad(final SnapshotFile file) {
         final SnapshotReader reader = newReader(file);
-        loading = reader;
         if (file.head().hasFiles() && find(file.id()) == null) {
             reader.close();
             throw new StorageException("a newer snapshot has replaced this one: file=" + file.path());
@@ -352,12 +361,19 @@ public final class SnapshotStore {
         deleteUnlistedFolders();
     }
 
-    /** Deletes the folders whose snapshots do not exist. */
+    /** Deletes the folders that were kept only for readers that are now closed. */
+    public void deleteReleasedFolders() throws IOException {
+        if (readers.removeIf(SnapshotReader::isClosed)) {
+            deleteUnlistedFolders();
+        }
+    }
+
+    /** Deletes the folders that have neither a snapshot nor a reader. */
     synchronized void deleteUnlistedFolders() throws IOException {
         final List<Path> unlisted = filesOf(SnapshotNames.FILES);
         filesOf(SNAPSHOT).forEach(file -> unlisted.removeIf(folder -> SnapshotNames.isFolderOf(file, folder)));
-        final SnapshotReader reader = loading;
-        if (reader != null && !reader.isClosed()) {
+        readers.removeIf(SnapshotReader::isClosed);
+        for (final SnapshotReader reader : readers) {
             unlisted.removeIf(folder -> SnapshotNames.isFolderOf(reader.file().path(), folder));
         }
         for (final Path folder : unlisted) {

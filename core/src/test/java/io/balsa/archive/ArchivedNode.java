@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.DiskFile;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
@@ -182,6 +183,11 @@ final class ArchivedNode implements ArchiveSource, AutoCloseable {
     @Override
     public @Nullable SnapshotFile newestSnapshot() {
         return snapshot;
+    }
+
+    @Override
+    public DiskFile open(final SnapshotFile file) throws IOException {
+        return disk.openToKeep(file.path());
     }
 
     @Override

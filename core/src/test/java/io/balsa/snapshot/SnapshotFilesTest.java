@@ -20,16 +20,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskFullException;
+import io.balsa.disk.FilterFile;
 import io.balsa.disk.Folders;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
@@ -267,6 +270,32 @@ class SnapshotFilesTest {
         }
         take(source, 40, "b");
         assertThat(source.filesOf(SnapshotNames.FILES)).hasSize(2);
+    }
+
+    @Test
+    void shouldOpenOneListedFileAtATime() throws IOException {
+        final SnapshotFile file = take(source, 10, "a", "b", "c");
+        final AtomicInteger openCount = new AtomicInteger();
+        final SnapshotStore store = open((Disk) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
+                    final Object result = method.invoke(disk, arguments);
+                    if (!(result instanceof DiskFile opened) || opened.size() != TABLE_LENGTH) {
+                        return result;
+                    }
+                    assertThat(openCount.incrementAndGet()).isOne();
+                    return new FilterFile(opened) {
+                        @Override
+                        public void close() throws IOException {
+                            openCount.decrementAndGet();
+                            super.close();
+                        }
+                    };
+                }));
+
+        assertThat(partsOf(store, file).length).isEqualTo(LIST_PARTS + 3 * PIECES);
+        SnapshotCopy.copy(targetDisk, store.open(file), BACKUP, bytes -> {});
+
+        assertThat(openCount).hasValue(0);
     }
 
     @ParameterizedTest

@@ -123,6 +123,12 @@ class CheckpointsInClusterTest {
         final Path online = folder.resolve("online");
         assertThat(BackupProgram.run("create", "--to", online.toString(), "--node", member.clientAddress()))
                 .isZero();
+        // Without this file, the program does not recognize the node's directory, and uses the client port.
+        final Path hidden = Files.move(folder.resolve("old/node.id"), folder.resolve("node.id"));
+        final Path remote = folder.resolve("remote");
+        assertThat(BackupProgram.run("create", "--to", remote.toString(), "--node", member.clientAddress()))
+                .isZero();
+        Files.move(hidden, folder.resolve("old/node.id"));
         final int onlineCount = rowCount;
         writeUntil(() -> rowCount > onlineCount);
         nodes[1].close();
@@ -136,6 +142,7 @@ class CheckpointsInClusterTest {
                         .path(),
                 rowCount);
         assertRestores(online, onlineCount);
+        assertRestores(remote, onlineCount);
         final long onlineIndex = SnapshotCopy.describe(DISK, online).head().index();
         assertRestores(
                 offline.create(Table::new, onlineIndex, Long.MAX_VALUE, folder.resolve("earlier"))

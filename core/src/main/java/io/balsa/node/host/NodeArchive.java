@@ -4,6 +4,7 @@ import io.balsa.archive.ArchiveConfig;
 import io.balsa.archive.ArchiveOwner;
 import io.balsa.archive.ArchiveSource;
 import io.balsa.archive.Archiver;
+import io.balsa.disk.DiskFile;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.CommittedFrames;
 import io.balsa.node.Environment;
@@ -17,6 +18,7 @@ import io.balsa.node.status.StateAge;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -210,6 +212,11 @@ public final class NodeArchive implements Agent, AutoCloseable {
         @Override
         public @Nullable SnapshotFile newestSnapshot() {
             return snapshots.latest();
+        }
+
+        @Override
+        public DiskFile open(final SnapshotFile snapshot) throws IOException {
+            return snapshots.open(snapshot);
         }
 
         @Override

@@ -73,6 +73,7 @@ final class StaleFiles implements Agent {
 
     private boolean isOverLimit() {
         try {
+            store.deleteReleasedFolders();
             return space.staleBytes() > Math.max(leastBytes, space.stateBytes() / STATE_PART);
         } catch (final IOException e) {
             // A file is missing or unreadable, which is also a reason to replace the snapshot.

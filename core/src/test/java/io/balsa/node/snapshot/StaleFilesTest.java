@@ -6,6 +6,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.snapshot.Checkpoints;
 import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,20 @@ class StaleFilesTest {
 
         Checkpoints.take(store, 30, "c");
         assertThat(List.of(look(), look())).containsOnly(false);
+        assertThat(disk.usedBytes() / Checkpoints.TABLE_LENGTH).isEqualTo(1);
+    }
+
+    @Test
+    void shouldDeleteAReplacedSnapshotAfterItsLastReader() throws IOException {
+        try (SnapshotReader reader = store.newReader(Checkpoints.take(store, 10, "a", "b"))) {
+            disk.delete(Checkpoints.STATE.resolve("a"));
+            Checkpoints.take(store, 20, "b");
+            Checkpoints.take(store, 30, "b");
+            look();
+            reader.verify();
+        }
+        look();
+
         assertThat(disk.usedBytes() / Checkpoints.TABLE_LENGTH).isEqualTo(1);
     }
 
