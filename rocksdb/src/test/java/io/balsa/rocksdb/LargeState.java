@@ -2,6 +2,7 @@ package io.balsa.rocksdb;
 
 import io.balsa.client.BalsaClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -103,20 +104,13 @@ final class LargeState {
         latency("one node down", () -> pause(10));
         latency("catch-up", () -> {
             nodes.start(follower);
-            do {
+            nodes.await("the catch-up", () -> {
                 pause(1);
-            } while (!hasCaughtUp(follower, leader));
+                return nodes.status(leader).commitIndex() - 100
+                        <= nodes.status(follower).appliedIndex();
+            });
         });
-        print(
-                "disk without the log, peak of a node: %.2f times the state",
-                (double) peakDiskBytes / rows / Rows.ROW_BYTES);
         print("resident memory without mapped files, peak of a node: %d MB", peakMemoryBytes / MB);
-    }
-
-    private boolean hasCaughtUp(final int follower, final int leader) {
-        final long index = nodes.status(leader).commitIndex();
-        nodes.await("an answer", () -> nodes.status(follower).leaderId() > 0);
-        return nodes.status(follower).appliedIndex() >= index - 100;
     }
 
     private void restarts() throws IOException {
@@ -131,7 +125,7 @@ final class LargeState {
         print("restart after a kill of all nodes, until a read is answered: %s ms", Arrays.toString(timesMs));
     }
 
-    private void write(final String name, final long count, final LongUnaryOperator keys) throws IOException {
+    private void write(final String name, final long count, final LongUnaryOperator keys) {
         final Queue<CompletableFuture<?>> open = new ArrayDeque<>();
         final long startNs = System.nanoTime();
         for (long row = 0; row < count; row += ROWS_PER_COMMAND) {
@@ -145,7 +139,9 @@ final class LargeState {
             }
         }
         open.forEach(CompletableFuture::join);
-        print("%s: %.0f MB/s", name, 1e3 * count * Rows.ROW_BYTES / (System.nanoTime() - startNs));
+        print(
+                "%s: %.0f MB/s, disk %.2f",
+                name, 1e3 * count * Rows.ROW_BYTES / (System.nanoTime() - startNs), takeDiskPeak());
     }
 
     /** Sends requests at a fixed rate while a step runs. Each latency counts from the time at which the request was due. */
@@ -176,13 +172,13 @@ final class LargeState {
                 .sorted()
                 .toArray();
         print(
-                "%s: %.0f s, p50 %.2f ms, p99 %.2f ms, max %.0f ms, disk %d MB",
+                "%s: %.0f s, p50 %.2f ms, p99 %.2f ms, max %.0f ms, disk %.2f",
                 name,
                 ms.length * REQUEST_INTERVAL_NS / 1e9,
                 ms[ms.length / 2],
                 ms[(int) (ms.length * 0.99)],
                 ms[ms.length - 1],
-                sample() / MB);
+                takeDiskPeak());
     }
 
     private byte[] command(final long firstRow, final int count, final LongUnaryOperator keys) {
@@ -198,29 +194,40 @@ final class LargeState {
         return ByteBuffer.allocate(Long.BYTES).putLong(random.nextLong(rows)).array();
     }
 
-    private void pause(final int seconds) throws IOException {
+    private void pause(final int seconds) {
         for (int i = 0; i < seconds; i++) {
             LockSupport.parkNanos(1_000_000_000);
             sample();
         }
     }
 
-    /** Updates the peaks, and returns the bytes on the fullest disk. */
-    private long sample() throws IOException {
-        long diskBytes = 0;
-        for (final int id : ServiceProcesses.IDS) {
-            if (nodes.process(id) != null) {
-                diskBytes = Math.max(diskBytes, bytesWithoutLog(nodes.data(id)));
-                for (final String line :
-                        Files.readAllLines(Path.of("/proc/" + nodes.process(id).pid() + "/status"))) {
-                    if (line.startsWith("RssAnon")) {
-                        peakMemoryBytes = Math.max(peakMemoryBytes, 1024 * Long.parseLong(line.replaceAll("\\D", "")));
-                    }
+    /** Updates the peaks. */
+    private void sample() {
+        try {
+            for (final int id : ServiceProcesses.IDS) {
+                if (nodes.process(id) != null) {
+                    peakDiskBytes = Math.max(peakDiskBytes, bytesWithoutLog(nodes.data(id)));
+                    peakMemoryBytes = Math.max(peakMemoryBytes, memoryBytes(nodes.process(id)));
                 }
             }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
-        peakDiskBytes = Math.max(peakDiskBytes, diskBytes);
-        return diskBytes;
+    }
+
+    /** Returns the peak of the fullest disk since the last call, as a multiple of the state. */
+    private double takeDiskPeak() {
+        sample();
+        final double peak = (double) peakDiskBytes / rows / Rows.ROW_BYTES;
+        peakDiskBytes = 0;
+        return peak;
+    }
+
+    private static long memoryBytes(final Process process) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("RssAnon"))
+                .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
     }
 
     /** Counts a file with several links once. Skips files that the node deletes meanwhile. */
