@@ -25,7 +25,8 @@ public interface DiskStateMachine extends StateMachine {
      * Opens the state. The node calls this once, before any command or query, and before it provides timers and events.
      *
      * @param folder an existing folder in the data directory that belongs to this state machine; empty at the first start
-     * @return the index of the last {@link #writeBatch} that the state contains, or 0 for an empty state
+     * @return the index of the last {@link #writeBatch} that the state contains, 0 for an empty state, or -1 after an unfinished
+     *     {@link #loadSnapshot}
      */
     long open(Path folder) throws IOException;
 
@@ -71,6 +72,8 @@ public interface DiskStateMachine extends StateMachine {
     /**
      * Migrates a service that kept its state in memory: reads a snapshot of that earlier build into the empty state. The node then calls
      * {@link #writeBatch}. A service that has always been on disk does not need this method.
+     *
+     * <p>This method may write a large state in parts. If a crash leaves such parts, {@link #open} must return -1. The node then discards them.
      */
     @Override
     default void loadSnapshot(final SnapshotSource source) {

@@ -3,7 +3,6 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.client.EgressRing;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.SimDisk;
@@ -156,16 +155,7 @@ class CommandVersionTest {
 
         private Replica(final int newest) {
             this.newest = newest;
-            apply = new ApplyAgent(
-                    log.cursor(),
-                    this,
-                    new SessionTable(0),
-                    TestLog.NO_MEMBERSHIPS,
-                    new ReadQueue(1024, 32),
-                    new EgressRing(4096),
-                    TestLog.GATEWAY_ID,
-                    1,
-                    100);
+            apply = log.agent(this, 1);
         }
 
         private void applyAll() {

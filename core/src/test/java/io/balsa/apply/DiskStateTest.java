@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.disk.DiskState;
-import io.balsa.client.EgressRing;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageIdentity;
-import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.ResponseWriter;
-import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Seeds;
 import java.nio.ByteBuffer;
@@ -40,7 +37,7 @@ class DiskStateTest {
             final Random random = new Random(seed);
             log = randomLog(random);
             disk = new SimDisk();
-            final ApplyAgent inMemory = agent(log.cursor(), new TallyMachine());
+            final ApplyAgent inMemory = log.agent(new TallyMachine(), 3);
             while (inMemory.appliedIndex() < log.lastIndex()) {
                 final ApplyAgent onDisk = start();
                 assertThat(machine.callCount()).isZero();
@@ -136,7 +133,7 @@ class DiskStateTest {
         for (int sequence = 7; sequence < 5_000; sequence++) {
             log.command(1, sequence, sequence - 1, "a");
         }
-        final ApplyAgent agent = agent(log.cursor(), new TallyMachine());
+        final ApplyAgent agent = log.agent(new TallyMachine(), 3);
         agent.keepOnDisk(state);
 
         assertThat(Allocation.leastBytesPerRound(() -> applyTo(agent, agent.appliedIndex() + 200)))
@@ -152,11 +149,22 @@ class DiskStateTest {
                 .hasMessageEndingWith("implement loadSnapshot to migrate the state, or start the earlier build");
     }
 
+    @Test
+    void shouldEmptyAHalfMigratedStateEvenWithoutASnapshot() {
+        final Forgetful halfMigrated = new Forgetful();
+        halfMigrated.stateIndex = -1;
+
+        final DiskState state = new DiskState(halfMigrated, disk, DATA, identity, () -> 0);
+
+        assertThat(state.recover(log.cursor(), log.lastIndex())).isZero();
+        assertThat(halfMigrated.stateIndex).isZero();
+    }
+
     private void assertRebuilds() {
         final ApplyAgent agent = start();
         assertThat(agent.appliedIndex()).isZero();
         assertThat(applyAll(agent).stateHash())
-                .isEqualTo(applyAll(agent(log.cursor(), new TallyMachine())).stateHash());
+                .isEqualTo(applyAll(log.agent(new TallyMachine(), 3)).stateHash());
         assertThat(start().appliedIndex()).isEqualTo(log.lastIndex());
     }
 
@@ -165,23 +173,10 @@ class DiskStateTest {
         final DiskStateMachine onDisk = new JournaledMachine<>(machine, disk);
         final DiskState state = new DiskState(onDisk, disk, DATA, identity, () -> 0);
         state.recover(log.cursor(), log.lastIndex());
-        final ApplyAgent agent = agent(log.cursor(), onDisk);
+        final ApplyAgent agent = log.agent(onDisk, 3);
         agent.keepOnDisk(state);
         agent.replay();
         return agent;
-    }
-
-    private static ApplyAgent agent(final LogCursor cursor, final StateMachine machine) {
-        return new ApplyAgent(
-                cursor,
-                machine,
-                new SessionTable(0),
-                TestLog.NO_MEMBERSHIPS,
-                new ReadQueue(1024, 32),
-                new EgressRing(4096),
-                TestLog.GATEWAY_ID,
-                3,
-                100);
     }
 
     private ApplyAgent applyAll(final ApplyAgent agent) {
@@ -227,9 +222,11 @@ class DiskStateTest {
 
     /** Stores nothing. */
     private static final class Forgetful implements DiskStateMachine {
+        private long stateIndex;
+
         @Override
         public long open(final Path folder) {
-            return 0;
+            return stateIndex;
         }
 
         @Override
@@ -250,6 +247,7 @@ class DiskStateTest {
 
         @Override
         public long restore(final Path checkpoint) {
+            stateIndex = 0;
             return 0;
         }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.timer.PagedArray;
-import io.balsa.client.EgressRing;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
@@ -18,7 +17,6 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
-import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -213,7 +211,7 @@ class ReplicatedClockTest {
     @Test
     void shouldStopANodeWhoseMachineDoesNotUseTheClock() {
         final long index = log.time(1_000);
-        final ApplyAgent apply = agent(new JournalMachine());
+        final ApplyAgent apply = log.agent(new JournalMachine(), 1);
         apply.onCommit(index);
 
         assertThatThrownBy(() -> {
@@ -247,24 +245,11 @@ class ReplicatedClockTest {
         log.command(session, sequence, sequence - 1, text);
     }
 
-    private ApplyAgent agent(final StateMachine machine) {
-        return new ApplyAgent(
-                log.cursor(),
-                machine,
-                new SessionTable(0),
-                TestLog.NO_MEMBERSHIPS,
-                new ReadQueue(1024, 32),
-                new EgressRing(4096),
-                TestLog.GATEWAY_ID,
-                1,
-                100);
-    }
-
     /** The part of a node that applies commands. The state machine writes down what happens to it. */
     private final class Replica implements TimedStateMachine, StateSnapshot {
         private final List<String> journal = new ArrayList<>();
         private final List<Long> expiryTerms = new ArrayList<>();
-        private final ApplyAgent apply = agent(this);
+        private final ApplyAgent apply = log.agent(this, 1);
         private @Nullable Timers timers;
 
         private Timers timers() {

@@ -2,7 +2,6 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.EgressRing;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
@@ -99,16 +98,7 @@ class SessionCallsTest {
 
         private Replica(final int since) {
             this.since = since;
-            apply = new ApplyAgent(
-                    log.cursor(),
-                    this,
-                    new SessionTable(0),
-                    TestLog.NO_MEMBERSHIPS,
-                    new ReadQueue(1024, 32),
-                    new EgressRing(4096),
-                    TestLog.GATEWAY_ID,
-                    4,
-                    100);
+            apply = log.agent(this, 4);
         }
 
         private List<String> applyAll() {

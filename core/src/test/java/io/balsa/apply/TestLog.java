@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
@@ -8,6 +9,7 @@ import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
 import io.balsa.codec.sbe.entry.TimeEntryEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.log.LogCursor;
+import io.balsa.statemachine.StateMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,6 +117,20 @@ final class TestLog {
                         .wrapAndApplyHeader(scratch, 0, header)
                         .timeMs(timeMs)
                         .limit()));
+    }
+
+    /** Returns an agent that applies this log, for tests that read no responses. */
+    ApplyAgent agent(final StateMachine machine, final int batchLimit) {
+        return new ApplyAgent(
+                cursor(),
+                machine,
+                new SessionTable(0),
+                NO_MEMBERSHIPS,
+                new ReadQueue(1024, 32),
+                new EgressRing(4096),
+                GATEWAY_ID,
+                batchLimit,
+                100);
     }
 
     LogCursor cursor() {

@@ -10,7 +10,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
-/** Makes each call of the service atomic. The database can undo writes. Timers and events cannot be undone, so they wait for the end of the call. */
+/**
+ * Makes each call of the service atomic. The database can undo writes. Timers and events cannot be undone, so they wait for the end of the call.
+ *
+ * <p>Threading: each call of the node holds the monitor of this object, and the state refuses a thread that does not hold it. Two threads in one
+ * native batch would crash the JVM.
+ */
 final class CallBatch implements Batch {
     private final List<Runnable> effects = new ArrayList<>();
     /** The view of the late answer that this thread writes. Such a thread must not touch the batch, which commands change meanwhile. */
@@ -43,14 +48,18 @@ final class CallBatch implements Batch {
 
     void closeDatabase(final boolean flushes) {
         final Database closing = database;
-        database = null;
         if (closing != null) {
-            closing.close(flushes);
+            // Wait without the monitor, which a late answer may need.
+            closing.parallelReads().close();
+            synchronized (this) {
+                database = null;
+                closing.close(flushes);
+            }
         }
     }
 
     void later(final ResponseWriter response, final BiConsumer<StateReader, ResponseWriter> answer) {
-        final Database open = database();
+        final Database open = borrowed();
         if (open.hasUnwrittenChanges()) {
             // A snapshot of RocksDB would lack these changes. They exist only in the middle of a batch.
             answer.accept(this, response);
@@ -92,7 +101,7 @@ final class CallBatch implements Batch {
     @Override
     public byte @Nullable [] get(final byte[] key) {
         final View view = lateView.get();
-        return view != null ? view.get(key) : database().get(key);
+        return view != null ? view.get(key) : borrowed().get(key);
     }
 
     @Override
@@ -101,7 +110,7 @@ final class CallBatch implements Batch {
         final View view = lateView.get();
         return view != null
                 ? view.scan(from, untilExclusive, limit)
-                : database().scan(null, from, untilExclusive, limit);
+                : borrowed().scan(null, from, untilExclusive, limit);
     }
 
     @Override
@@ -110,6 +119,7 @@ final class CallBatch implements Batch {
         if (view != null) {
             return view.timeMs();
         }
+        checkInCall();
         return timers == null ? 0 : timers.timeMs();
     }
 
@@ -162,7 +172,21 @@ final class CallBatch implements Batch {
         return service;
     }
 
+    private Database borrowed() {
+        checkInCall();
+        return database();
+    }
+
+    private void checkInCall() {
+        if (!Thread.holdsLock(this)) {
+            throw new IllegalStateException("the state is used outside its callback: thread="
+                    + Thread.currentThread().getName()
+                    + "; do not keep it, or pass it to another thread. To read it from elsewhere, call RaftNode.query");
+        }
+    }
+
     private void checkChanging() {
+        checkInCall();
         if (!isChanging) {
             throw new IllegalStateException(
                     "only a command, a timer or a session callback may change the state; do not keep the batch");

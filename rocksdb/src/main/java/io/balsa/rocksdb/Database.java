@@ -40,6 +40,9 @@ final class Database {
     /** The check for errors of background threads takes a lock of the database, so not every write makes it. */
     private static final int WRITES_PER_CHECK = 64;
 
+    /** The index of a database that contains a part of a migration. */
+    private static final long INCOMPLETE = -1;
+
     private static final int HASH_OFFSET = Long.BYTES;
     private static final int VERSION_OFFSET = HASH_OFFSET + Long.BYTES;
 
@@ -62,6 +65,7 @@ final class Database {
     private long changesHash;
     private long unwrittenBytes;
     private long writes;
+    private boolean writesParts;
     private boolean hasSavePoint;
     private long hashAtSavePoint;
     private @Nullable LinkedCheckpoint checkpoint;
@@ -194,6 +198,9 @@ final class Database {
     }
 
     private void beforeChange(final long hash, final long lengthBytes) {
+        if (writesParts && unwrittenBytes > options.writeBufferBytes() / 4) {
+            writePart();
+        }
         if (!hasSavePoint) {
             unwritten.setSavePoint();
             hashAtSavePoint = changesHash;
@@ -201,6 +208,27 @@ final class Database {
         }
         changesHash += hash;
         unwrittenBytes += lengthBytes + ENTRY_OVERHEAD_BYTES;
+    }
+
+    /** Runs a migration, whose changes may not fit into the memory. They cannot be undone, so the index is invalid until the next {@link #write}. */
+    void writeInParts(final Runnable migration) {
+        writesParts = true;
+        try {
+            migration.run();
+        } finally {
+            writesParts = false;
+        }
+    }
+
+    private void writePart() {
+        checkIntact();
+        keepChanges();
+        try {
+            checkBackground(rocks);
+            writeWithHead(INCOMPLETE);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
     }
 
     /** Keeps all changes so far, so that {@link #undoChanges} does not affect them. */
@@ -242,14 +270,23 @@ final class Database {
                 checkBackground(rocks);
             }
             unwritten.put(ofNode, recordKey.clear().putLong(0, newIndex), recordValue.flip());
-            unwritten.put(
-                    ofNode,
-                    HEAD_KEY,
-                    head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array());
-            rocks.write(writing, unwritten);
+            final boolean endsMigration = index == INCOMPLETE;
+            writeWithHead(newIndex);
+            if (endsMigration) {
+                // Otherwise, a crash would repeat the whole migration.
+                flush(true);
+            }
         } catch (final RocksDBException e) {
             throw fail(e);
         }
+    }
+
+    private void writeWithHead(final long newIndex) throws RocksDBException {
+        unwritten.put(
+                ofNode,
+                HEAD_KEY,
+                head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array());
+        rocks.write(writing, unwritten);
         unwritten.clear();
         unwrittenBytes = 0;
         index = newIndex;
@@ -310,9 +347,8 @@ final class Database {
         }
     }
 
-    /** Closes the database, and discards unwritten changes. A flush makes the next start faster. */
+    /** Closes the database after its {@link #parallelReads} were closed, and discards unwritten changes. A flush makes the next start faster. */
     void close(final boolean flushes) {
-        parallelReads.close();
         cancelCheckpoint();
         try {
             if (flushes && failure == null) {

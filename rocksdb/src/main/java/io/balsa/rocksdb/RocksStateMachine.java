@@ -74,7 +74,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     /**
      * Takes over the snapshot of an earlier build that kept its state in memory. The database is empty. Must read all bytes. By default, the
-     * node refuses such a snapshot.
+     * node refuses such a snapshot. The batch is written in parts, so it may be larger than the memory.
      *
      * <p>Raise {@link #commandVersion} in the build that moves to RocksDB, because its hashes differ from those of the earlier build.
      */
@@ -99,30 +99,34 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         calls.later(response, answer);
     }
 
-    /** Returns the state for other callbacks of the node. Keep reads in {@link #canTake} and {@link #checkAdministrator} rare: they delay heartbeats. */
+    /** Returns the state that the running callback got as an argument. Anywhere else, its methods throw an {@link IllegalStateException}. */
     protected final StateReader state() {
         return calls;
     }
 
     @Override
     public final void apply(final CommittedCommand command, final ResponseWriter response) {
-        calls.begin();
-        try {
-            apply(command, calls, response);
-            calls.commit();
-            calls.database().afterCommand(command.version());
-        } finally {
-            calls.end();
+        synchronized (calls) {
+            calls.begin();
+            try {
+                apply(command, calls, response);
+                calls.commit();
+                calls.database().afterCommand(command.version());
+            } finally {
+                calls.end();
+            }
         }
     }
 
     @Override
     public final void query(
             final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
-        try {
-            query(query, offset, length, calls, response);
-        } finally {
-            calls.database().checkIntact();
+        synchronized (calls) {
+            try {
+                query(query, offset, length, calls, response);
+            } finally {
+                calls.database().checkIntact();
+            }
         }
     }
 
@@ -153,25 +157,52 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final void loadSnapshot(final SnapshotSource source) {
-        atomically(() -> migrate(source, calls));
+        atomically(() -> calls.database().writeInParts(() -> migrate(source, calls)));
     }
 
     private void atomically(final Runnable call) {
-        calls.begin();
-        try {
-            call.run();
-            calls.commit();
-        } finally {
-            calls.end();
+        synchronized (calls) {
+            calls.begin();
+            try {
+                call.run();
+                calls.commit();
+            } finally {
+                calls.end();
+            }
         }
     }
 
     /**
      * Rejects commands while the disk has less than 2 GiB and less than a tenth free. Override this method to accept commands that delete data.
+     * Keep reads of the state rare: they delay heartbeats.
      */
-    @Override
-    public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+    protected boolean canTake(
+            final DirectBuffer command,
+            final int offset,
+            final int length,
+            final long pendingBytes,
+            final StateReader state) {
         return reserve == null || reserve.isIntact(System.nanoTime());
+    }
+
+    @Override
+    public final boolean canTake(
+            final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+        synchronized (calls) {
+            return canTake(command, offset, length, pendingBytes, calls);
+        }
+    }
+
+    /** Same as {@link #checkAdministrator(String, byte[])}, with the state. Keep reads rare: they delay heartbeats. */
+    protected void checkAdministrator(final String user, final byte[] credentials, final StateReader state) {
+        checkAdministrator(credentials);
+    }
+
+    @Override
+    public final void checkAdministrator(final String user, final byte[] credentials) {
+        synchronized (calls) {
+            checkAdministrator(user, credentials, calls);
+        }
     }
 
     /** Returns a hash of the puts and deletes in this {@link #commandVersion}, in any order. A build that writes other bytes needs a higher version. */
@@ -184,7 +215,9 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     /** Returns a hash of all keys and values. It reads the whole database, so it is meant for tests. */
     @Override
     public long stateHash() {
-        return calls.database().contentHash();
+        synchronized (calls) {
+            return calls.database().contentHash();
+        }
     }
 
     @Override
@@ -198,7 +231,9 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final void writeBatch(final long index, final DirectBuffer record, final int offset, final int length) {
-        calls.database().write(index, record, offset, length);
+        synchronized (calls) {
+            calls.database().write(index, record, offset, length);
+        }
     }
 
     @Override

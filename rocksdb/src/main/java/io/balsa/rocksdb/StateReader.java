@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the keys of a {@link RocksStateMachine}. Keys are sorted as unsigned bytes.
  *
  * <p>Threading: the thread of the callback. Ownership: borrowed until the callback returns; returned arrays belong to the caller.
+ * A use on another thread, or after the callback, causes an {@link IllegalStateException}.
  *
  * <p>Errors: a disk error causes an {@link io.balsa.statemachine.ApplyException}. It stops the replica, even if the caller catches it.
  */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -148,24 +149,99 @@ class RocksStateMachineTest {
         final List<byte[]> seen = new ArrayList<>();
         put(1, KEY);
 
-        machine.later(
-                response,
-                (state, late) -> seen.addAll(
-                        List.of(state.get(KEY), state.scan(KEY, null, 1).get(0).getValue())));
         final List<StateReader> kept = new ArrayList<>();
-        machine.later(response, (state, late) -> {
+        machine.ask(outer -> machine.later(response, (state, late) -> {
             kept.add(state);
-            seen.add(machine.state().get(KEY));
-            seen.add(machine.state().scan(KEY, null, 1).get(0).getValue());
-        });
+            for (final StateReader each : List.of(state, outer, machine.state())) {
+                seen.add(each.get(KEY));
+                seen.add(each.scan(KEY, null, 1).get(0).getValue());
+                onOtherThread(() -> assertThatThrownBy(() -> each.get(KEY)).hasMessageContaining("another thread"));
+            }
+        }));
         machine.run(batch -> batch.delete(KEY));
-        machine.later(response, (state, late) -> seen.add(state.get(KEY)));
+        machine.ask(outer -> machine.later(response, (state, late) -> seen.add(state.get(KEY))));
         write(2);
         open.forEach(answer -> answer.accept(response));
 
-        assertThat(seen).containsExactly(null, KEY, KEY, KEY, KEY);
+        assertThat(seen).containsExactly(null, KEY, KEY, KEY, KEY, KEY, KEY);
         assertThatThrownBy(() -> kept.get(0).get(KEY)).hasMessageContaining("outside its answer");
         assertThatThrownBy(() -> kept.get(0).scan(KEY, null, 1)).hasMessageContaining("outside its answer");
+    }
+
+    @Test
+    void shouldRefuseTheStateOnAnotherThreadAndAfterItsCall() {
+        final List<StateReader> kept = new ArrayList<>(List.of(machine.state()));
+        final Consumer<StateReader> call = state -> {
+            assertThat(state.get(KEY)).isEqualTo(KEY);
+            onOtherThread(() -> assertRefuses((Batch) state));
+            kept.add(state);
+        };
+        put(1, KEY);
+
+        machine.run(call::accept);
+        machine.ask(call);
+        machine.canTake(record, 0, 0, 0);
+        machine.checkAdministrator("", KEY);
+
+        assertThat(kept).hasSize(5).allSatisfy(state -> assertRefuses((Batch) state));
+    }
+
+    private void assertRefuses(final Batch batch) {
+        Stream.<Runnable>of(
+                        () -> batch.get(KEY),
+                        () -> batch.scan(KEY, null, 1),
+                        batch::timeMs,
+                        () -> batch.put(KEY, KEY),
+                        () -> batch.delete(KEY),
+                        () -> batch.schedule(1, 2),
+                        () -> batch.cancel(1),
+                        () -> batch.send(1, KEY),
+                        () -> machine.later(null, (state, late) -> {}))
+                .forEach(use -> assertThatThrownBy(use::run).hasMessageContaining("outside its callback"));
+    }
+
+    private static void onOtherThread(final Runnable task) {
+        CompletableFuture.runAsync(task, each -> new Thread(each).start()).join();
+    }
+
+    @Test
+    void shouldHashOnlyWholeCommandsForAnotherThread() {
+        final long emptyHash = machine.stateHash();
+        final CompletableFuture<Long> hash = new CompletableFuture<>();
+        final Thread other = new Thread(() -> hash.complete(machine.stateHash()));
+
+        machine.run(batch -> {
+            batch.put(KEY, KEY);
+            other.start();
+            while (other.getState() == Thread.State.RUNNABLE) {
+                Thread.yield();
+            }
+            batch.delete(KEY);
+        });
+
+        assertThat(hash.join()).isEqualTo(emptyHash);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldMigrateInPartsAndReportAnUnfinishedMigration(final boolean isFinished) throws IOException {
+        machine.next = batch -> {
+            for (int i = 0; i < 100; i++) {
+                batch.put(new byte[] {(byte) i}, new byte[10_000]);
+            }
+        };
+
+        machine.loadSnapshot(null);
+        assertThat(files(".sst")).isNotEmpty();
+        if (isFinished) {
+            write(7);
+            // A command is never written in parts.
+            reject(batch -> List.of(1, 2).forEach(any -> batch.put(KEY, new byte[100_000])));
+        }
+        machine.calls.closeDatabase(false);
+
+        assertThat(machine.open(folder)).isEqualTo(isFinished ? 7 : -1);
+        machine.ask(state -> assertThat(state.scan(new byte[0], null, 200)).hasSizeBetween(isFinished ? 100 : 1, 100));
     }
 
     @Test
@@ -186,6 +262,7 @@ class RocksStateMachineTest {
     void shouldHaveEqualHashesWhenOnlyOneNodeHasMigrated(@TempDir final Path other) throws IOException {
         try (Scripted migrated = new Scripted()) {
             migrated.open(other);
+            migrated.next = batch -> batch.put(KEY, KEY);
             migrated.loadSnapshot(null);
             put(1, KEY);
             put(2, KEY);
@@ -206,9 +283,10 @@ class RocksStateMachineTest {
     void shouldExplainMisuse() {
         assertThatThrownBy(() -> machine.run(batch -> batch.schedule(1, 2)))
                 .hasMessageContaining("implements TimedStateMachine");
-        assertThatThrownBy(() -> ((Batch) machine.state()).put(KEY, KEY)).hasMessageContaining("only a command");
+        assertThatThrownBy(() -> machine.ask(state -> ((Batch) state).put(KEY, KEY)))
+                .hasMessageContaining("only a command");
         machine.close();
-        assertThatThrownBy(() -> machine.state().get(KEY)).hasMessageContaining("not open");
+        assertThatThrownBy(() -> machine.ask(state -> state.get(KEY))).hasMessageContaining("not open");
     }
 
     @ParameterizedTest
@@ -241,7 +319,7 @@ class RocksStateMachineTest {
         assertThat(machine.restore(checkpoint)).isZero();
 
         assertThatThrownBy(started::finish).hasMessageContaining("closed");
-        assertThat(machine.state().get(KEY)).isNull();
+        machine.ask(state -> assertThat(state.get(KEY)).isNull());
     }
 
     @Test
@@ -256,7 +334,7 @@ class RocksStateMachineTest {
         machine.close();
 
         assertThat(machine.open(folder)).isEqualTo(9000);
-        assertThat(machine.state().get(KEY)).isEqualTo(KEY);
+        machine.ask(state -> assertThat(state.get(KEY)).isEqualTo(KEY));
         assertThat(machine.readRecord(0)).hasSize(300);
         assertThat(machine.readRecord(301)).hasSize(9000);
     }
@@ -341,6 +419,7 @@ class RocksStateMachineTest {
 
     private static final class Scripted extends RocksStateMachine {
         private Consumer<Batch> next;
+        private Consumer<StateReader> reading;
         private int version;
         private final CommittedCommand entry = (CommittedCommand) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -356,6 +435,27 @@ class RocksStateMachineTest {
             apply(entry, null);
         }
 
+        void ask(final Consumer<StateReader> query) {
+            reading = query;
+            query(null, 0, 0, null);
+        }
+
+        @Override
+        protected boolean canTake(
+                final DirectBuffer command,
+                final int offset,
+                final int length,
+                final long pendingBytes,
+                final StateReader state) {
+            reading.accept(state);
+            return true;
+        }
+
+        @Override
+        protected void checkAdministrator(final String user, final byte[] credentials, final StateReader state) {
+            reading.accept(state);
+        }
+
         @Override
         public int commandVersion() {
             return version;
@@ -363,7 +463,7 @@ class RocksStateMachineTest {
 
         @Override
         protected void migrate(final SnapshotSource snapshot, final Batch batch) {
-            batch.put(KEY, KEY);
+            next.accept(batch);
         }
 
         @Override
@@ -377,6 +477,8 @@ class RocksStateMachineTest {
                 final int offset,
                 final int length,
                 final StateReader state,
-                final ResponseWriter response) {}
+                final ResponseWriter response) {
+            reading.accept(state);
+        }
     }
 }
