@@ -28,6 +28,7 @@ final class StaleFiles implements Agent {
     private final long leastBytes;
     private final AtomicLong outdatedIndex = new AtomicLong();
     private long lookedNs;
+    private long lookedIndexSum;
 
     /** @param leastBytes the limit for a small state */
     StaleFiles(final SnapshotStore store, final OldSnapshots older, final NanoClock clock, final long leastBytes) {
@@ -57,9 +58,15 @@ final class StaleFiles implements Agent {
     @Override
     public int doWork() {
         final SnapshotFile newest = store.latest();
-        if (newest == null || !newest.head().hasFiles() || clock.nanoTime() - lookedNs < LOOK_NS) {
+        if (newest == null || !newest.head().hasFiles()) {
             return 0;
         }
+        // Look again as soon as a snapshot comes or goes. A compaction makes many files stale within a second.
+        final long indexSum = store.oldestIndex() + newest.head().index();
+        if (indexSum == lookedIndexSum && clock.nanoTime() - lookedNs < LOOK_NS) {
+            return 0;
+        }
+        lookedIndexSum = indexSum;
         lookedNs = clock.nanoTime();
         if (isOverLimit()) {
             if (store.oldestIndex() < newest.head().index()) {

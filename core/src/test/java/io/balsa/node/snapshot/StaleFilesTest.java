@@ -34,10 +34,10 @@ class StaleFilesTest {
         disk.delete(Checkpoints.STATE.resolve("b"));
         assertThat(look()).isFalse();
         assertThat(store.oldestIndex()).isEqualTo(20);
-        assertThat(look()).isTrue();
+        assertThat(lookAtOnce()).isTrue();
 
         Checkpoints.take(store, 30, "c");
-        assertThat(List.of(look(), look())).containsOnly(false);
+        assertThat(List.of(lookAtOnce(), lookAtOnce())).containsOnly(false);
         assertThat(disk.usedBytes() / Checkpoints.TABLE_LENGTH).isEqualTo(1);
     }
 
@@ -57,6 +57,10 @@ class StaleFilesTest {
 
     private boolean look() {
         nowNs += TimeUnit.SECONDS.toNanos(1);
+        return lookAtOnce();
+    }
+
+    private boolean lookAtOnce() {
         stale.doWork();
         older.doWork();
         return stale.takeSnapshotDue();
