@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests of an operator that arrive between the same two duty cycles. */
 @Thorough
@@ -19,7 +21,7 @@ class AdminRequestsTest {
     @TempDir
     private Path directory;
 
-    private RaftNode launchAlone() {
+    private RaftNode launchAlone(final int applyThread) {
         return RaftNode.launch(
                 NodeConfig.builder()
                         .clusterId(7)
@@ -29,6 +31,7 @@ class AdminRequestsTest {
                         .dataDirectory(directory)
                         .threadingMode(ThreadingMode.INVOKER)
                         .set(NodeSetting.SEGMENT_BYTES, 1 << 20)
+                        .set(NodeSetting.APPLY_THREAD, applyThread)
                         .build(),
                 new ReplicatedCounter());
     }
@@ -39,10 +42,13 @@ class AdminRequestsTest {
         }
     }
 
-    /** The leader ends a joint membership by itself, one cycle after its start. */
+    /**
+     * The leader ends a joint membership by itself, one cycle after its start. With an apply thread, it does so in the same cycle, and no
+     * request can come first.
+     */
     @Test
     void shouldCompleteBothRequestsWhenAJointMembershipEndsOnRequest() {
-        try (RaftNode node = launchAlone()) {
+        try (RaftNode node = launchAlone(0)) {
             run(node, () -> node.status().role() == Role.LEADER);
             run(node, () -> node.appliedIndex() > 0);
 
@@ -57,10 +63,25 @@ class AdminRequestsTest {
         }
     }
 
-    /** The second change is rejected until the first one is applied, and that needs further duty cycles. */
     @Test
-    void shouldKeepWorkingWhenACallbackRepeatsARejectedRequest() {
-        try (RaftNode node = launchAlone()) {
+    void shouldEndAJointMembershipWithAnApplyThread() {
+        try (RaftNode node = launchAlone(1)) {
+            run(node, () -> node.appliedIndex() > 0);
+
+            final CompletableFuture<Membership> change = node.changeMembership(
+                    MembershipChange.builder().addLearner(2).addLearner(3).build());
+            run(node, change::isDone);
+
+            assertThat(change.join().isJoint()).isFalse();
+            assertThat(change.join().learners()).containsExactly(2, 3);
+        }
+    }
+
+    /** The second change is rejected until the first one is applied, and that needs further duty cycles. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldKeepWorkingWhenACallbackRepeatsARejectedRequest(final int applyThread) {
+        try (RaftNode node = launchAlone(applyThread)) {
             run(node, () -> node.appliedIndex() > 0);
             final int[] attemptsInCycle = {0};
 
