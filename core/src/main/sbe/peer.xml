@@ -16,7 +16,7 @@
       5   addresses that members announce
       6   zones of the members; also the rule that commits need two zones (entry.xml)
       7   witnesses, which need no message: see IndexReport
-      8   counts of the exceptions of the state machine
+      8   counts of the exceptions of the state machine; reports that it lags
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
@@ -205,6 +205,11 @@
         <field name="firstIndex" id="3" type="int64" description="Index of the first entry of the range"/>
         <field name="lastIndex" id="4" type="int64" description="Index of the last entry of the range"/>
         <field name="exceptions" id="5" type="int64" description="Number of exceptions, -1 if the sender does not know it"/>
+    </sbe:message>
+
+    <sbe:message name="Lagging" id="27" sinceVersion="8" blockLength="8"
+                 description="Repeated while the sender's state machine is behind or hangs: the sender would be a bad leader">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -187,9 +187,31 @@ public final class ApplyAgent implements Agent {
         return turns != null && turns.isLent();
     }
 
-    /** Returns for how many ticks the apply thread has been in its current turn. */
-    public long lentTicks() {
-        return turns == null ? 0 : turns.lentTicks();
+    /** Counts a tick. Threading: the duty cycle, at any time. */
+    public void tick() {
+        if (turns != null) {
+            turns.tick();
+        }
+        final LateAnswers late = queries.late();
+        if (late != null) {
+            late.tick();
+        }
+    }
+
+    /** Returns for how many ticks the apply thread has been in its current turn, or {@link #unansweredTicks} if that is more. */
+    public long hangingTicks() {
+        return Math.max(turns == null ? 0 : turns.lentTicks(), unansweredTicks());
+    }
+
+    /** Returns for how many ticks other threads have had answers to write, and have finished none. Any thread may call this. */
+    public long unansweredTicks() {
+        final LateAnswers late = queries.late();
+        return late == null ? 0 : late.silentTicks();
+    }
+
+    /** Returns for about how many ticks committed entries wait for the apply thread; 0 without that thread. */
+    public long behindTicks() {
+        return turns == null ? 0 : turns.behindTicks();
     }
 
     /** Returns whether the duty cycle may use the state: neither the apply thread nor the snapshot thread has it. */
@@ -283,6 +305,12 @@ public final class ApplyAgent implements Agent {
         }
         final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
         return clock.hasRoom() && calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
+    }
+
+    /** See {@link io.balsa.statemachine.DiskStateMachine#isDiskFull}. The state must be {@linkplain #isAtHand at hand}. */
+    public boolean isDiskFull() {
+        requireNotLent();
+        return calls.isDiskFull();
     }
 
     /**

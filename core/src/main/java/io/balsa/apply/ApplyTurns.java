@@ -36,6 +36,12 @@ public final class ApplyTurns {
     private boolean isLent;
     private boolean isWanted;
     private long lentTicks;
+    /** An earlier commit index. When it is applied, the current commit index replaces it. */
+    private long awaitedIndex;
+
+    private long awaitedTicks;
+    /** The time for which the previous {@link #awaitedIndex} has waited. */
+    private long lastAwaitedTicks;
     /** Index of the last entry that was put into the ring; -1 before the first cycle. */
     private long fedIndex = -1;
     /** Whether the entry at the log's cursor has found no room in the ring. */
@@ -145,9 +151,20 @@ public final class ApplyTurns {
         return count;
     }
 
-    /** Counts a tick. */
-    public void tick() {
+    void tick() {
         lentTicks += isLent ? 1 : 0;
+        final long appliedIndex = agent.appliedIndex();
+        if (appliedIndex < awaitedIndex) {
+            awaitedTicks++;
+        } else {
+            awaitedIndex = agent.commitIndex();
+            lastAwaitedTicks = appliedIndex < awaitedIndex ? awaitedTicks : 0;
+            awaitedTicks = 0;
+        }
+    }
+
+    long behindTicks() {
+        return Math.max(awaitedTicks, lastAwaitedTicks);
     }
 
     long lentTicks() {

@@ -1,22 +1,25 @@
 package io.balsa.apply;
 
+import io.balsa.apply.WaitingAnswers.Deferral;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.Queue;
-import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers that other threads write, see {@link ResponseWriter#later}. Each open answer has a buffer, which is reused. So these threads
- * never wait for the egress ring.
+ * The answers that other threads write, see {@link ResponseWriter#later}. Each started answer has a buffer, which is reused. So these threads
+ * never wait for the egress ring. If no buffer is free, only the answer waits, and later queries pass it.
  *
- * <p>Threading: the owner of the {@link ApplyAgent} calls {@link #hasRoom} and {@link #start}. The duty cycle calls the other methods.
+ * <p>Threading: the duty cycle calls {@link #isPending}, {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
+ * owner of the {@link ApplyAgent} calls the other methods.
  */
 final class LateAnswers {
     private static final int MOST_ANSWERS = 256;
@@ -27,7 +30,14 @@ final class LateAnswers {
     private final Runnable wakeCycle;
     private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(MOST_ANSWERS);
     private final Queue<Answer> free = new OneToOneConcurrentArrayQueue<>(MOST_ANSWERS);
+    private final WaitingAnswers waiting = new WaitingAnswers();
+    private final AtomicLong startedCount = new AtomicLong();
+    private final AtomicLong finishedCount = new AtomicLong();
+    private long finishedCountAtTick;
+    private final AtomicLong silentTicks = new AtomicLong();
     private int uncreatedCount;
+    /** The answer that an executor has rejected. Only the duty cycle may add to {@link #free}. */
+    private @Nullable Answer rejected;
     /** The answer that waits for room in the egress ring. */
     private @Nullable Answer unsent;
 
@@ -39,33 +49,74 @@ final class LateAnswers {
     }
 
     boolean hasRoom() {
-        return uncreatedCount > 0 || !free.isEmpty();
+        return waiting.hasRoom();
     }
 
-    /** Gives an answer to an executor. There must be {@linkplain #hasRoom room}. */
-    void start(
-            final long connectionId,
-            final long correlationId,
-            final long appliedIndex,
-            final Executor executor,
-            final Consumer<ResponseWriter> writer) {
-        Answer answer = free.poll();
+    /** Gives an answer to its executor, or lets it wait. There must be {@linkplain #hasRoom room}. */
+    void add(final Deferral deferral) {
+        if (waiting.isEmpty() && hasBuffer()) {
+            start(deferral);
+        } else {
+            waiting.add(deferral);
+        }
+    }
+
+    boolean canStartWaiting() {
+        return !waiting.isEmpty() && hasBuffer();
+    }
+
+    /** Starts the next waiting answer. The previous reply must be sent. */
+    void startWaiting(final PendingReply reply) {
+        final Deferral deferral = waiting.remove();
+        try {
+            start(deferral);
+        } catch (final Throwable e) {
+            MachineCalls.throwUnlessHarmless(e);
+            // A snapshot may have replaced the state and its executor. This status makes the client ask again.
+            reply.request(deferral.connectionId(), deferral.correlationId(), ResponseStatus.NOT_LEADER, 0);
+        }
+    }
+
+    private boolean hasBuffer() {
+        return rejected != null || uncreatedCount > 0 || !free.isEmpty();
+    }
+
+    private void start(final Deferral deferral) {
+        Answer answer = rejected != null ? rejected : free.poll();
+        rejected = null;
         if (answer == null) {
             answer = new Answer();
             uncreatedCount--;
         }
-        answer.connectionId = connectionId;
-        answer.correlationId = correlationId;
-        answer.appliedIndex = appliedIndex;
-        answer.writer = writer;
+        answer.connectionId = deferral.connectionId();
+        answer.correlationId = deferral.correlationId();
+        answer.appliedIndex = deferral.appliedIndex();
+        answer.writer = deferral.writer();
         try {
-            executor.execute(answer);
+            deferral.executor().execute(answer);
         } catch (final Throwable e) {
-            // Never reuse this answer: an executor that could not start a thread may still have it in its queue.
             answer.writer = null;
-            uncreatedCount++;
+            if (e instanceof RejectedExecutionException) {
+                rejected = answer;
+            } else {
+                // Never reuse this answer: an executor that could not start a thread may still have it in its queue.
+                uncreatedCount++;
+            }
             throw e;
         }
+        startedCount.incrementAndGet();
+    }
+
+    void tick() {
+        final long finished = finishedCount.get();
+        final boolean isSilent = finished == finishedCountAtTick && finished < startedCount.get();
+        silentTicks.setRelease(isSilent ? silentTicks.getPlain() + 1 : 0);
+        finishedCountAtTick = finished;
+    }
+
+    /** Returns for how many ticks no started answer has finished. The age of the oldest answer would mistake a long queue for a hang. */
+    long silentTicks() {
+        return silentTicks.getAcquire();
     }
 
     boolean isPending() {
@@ -112,6 +163,7 @@ final class LateAnswers {
                 thrown = e;
             }
             response.seal();
+            finishedCount.incrementAndGet();
             written.add(this);
             wakeCycle.run();
         }

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.WaitingAnswers.Deferral;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.ResponseStatus;
@@ -39,6 +40,7 @@ final class QueryRunner {
     private long runningConnectionId;
     private long runningCorrelationId;
     private long runningIndex;
+    private int runningLength;
     private boolean isDeferred;
 
     QueryRunner(
@@ -76,7 +78,9 @@ final class QueryRunner {
 
     /** Returns whether {@link #run} has a query to answer. */
     boolean hasWork(final long appliedIndex) {
-        return isReady() && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex)));
+        final LateAnswers answers = late;
+        return (answers != null && answers.canStartWaiting())
+                || (isReady() && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
     }
 
     private boolean isReady() {
@@ -97,13 +101,28 @@ final class QueryRunner {
      */
     int run(final long appliedIndex, final WorkLimit limit) {
         isAnswering = false;
+        final int started = startWaiting(limit);
         if (proven == null) {
-            return run(reads, appliedIndex, limit);
+            return started + run(reads, appliedIndex, limit);
         }
         // The queues alternate. Otherwise, the first one could always take all room for late answers.
         isProvenFirst = !isProvenFirst;
-        return run(isProvenFirst ? proven : reads, appliedIndex, limit)
+        return started
+                + run(isProvenFirst ? proven : reads, appliedIndex, limit)
                 + run(isProvenFirst ? reads : proven, appliedIndex, limit);
+    }
+
+    private int startWaiting(final WorkLimit limit) {
+        final LateAnswers answers = late;
+        if (answers == null) {
+            return 0;
+        }
+        limit.begin();
+        while (limit.isOpen() && reply.isSent() && answers.canStartWaiting()) {
+            answers.startWaiting(reply);
+            limit.onDone();
+        }
+        return limit.count();
     }
 
     private int run(final ReadQueue queue, final long appliedIndex, final WorkLimit limit) {
@@ -191,6 +210,7 @@ final class QueryRunner {
         runningConnectionId = connectionId;
         runningCorrelationId = correlationId;
         runningIndex = appliedIndex;
+        runningLength = length;
         isDeferred = false;
         response.deferTo(deferral);
         final ResponseStatus status = calls.query(
@@ -212,7 +232,8 @@ final class QueryRunner {
             answers = new LateAnswers(calls, maxResponseLength, wakeCycle);
             late = answers;
         }
-        answers.start(runningConnectionId, runningCorrelationId, runningIndex, executor, answer);
+        answers.add(
+                new Deferral(runningConnectionId, runningCorrelationId, runningIndex, runningLength, executor, answer));
         isDeferred = true;
     }
 }

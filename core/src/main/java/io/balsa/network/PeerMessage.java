@@ -5,6 +5,7 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
+import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
@@ -80,6 +81,7 @@ public final class PeerMessage {
             case StateHashDecoder.TEMPLATE_ID -> Feature.STATE_HASHES.sinceVersion();
             case AnnouncementDecoder.TEMPLATE_ID -> Feature.ANNOUNCEMENTS.sinceVersion();
             case ExceptionCountDecoder.TEMPLATE_ID -> Feature.EXCEPTION_COUNTS.sinceVersion();
+            case LaggingDecoder.TEMPLATE_ID -> Feature.LAG_REPORTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

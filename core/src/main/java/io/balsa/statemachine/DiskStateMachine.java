@@ -70,6 +70,14 @@ public interface DiskStateMachine extends StateMachine {
     long restore(Path checkpoint) throws IOException;
 
     /**
+     * Returns whether the disk of this node has too little room for the state to grow. A leader asks after {@link #canTake} has rejected a
+     * command. While the result is true, it tries to hand over to another node. The method must be as fast as {@code canTake}.
+     */
+    default boolean isDiskFull() {
+        return false;
+    }
+
+    /**
      * Migrates a service that kept its state in memory: reads a snapshot of that earlier build into the empty state. The node then calls
      * {@link #writeBatch}. A service that has always been on disk does not need this method.
      *

@@ -36,10 +36,11 @@ public interface ResponseWriter {
      * view there, such as a snapshot of the database. Also copy the bytes of the query, which are only borrowed. The view must stay
      * readable while the node replaces the state with a snapshot, and {@link StateMachine#close} must wait for running answers.
      *
-     * <p>Up to 256 answers can be open, fewer if {@code max.response.bytes} is above 64 KiB. Further queries wait. For a command, and
-     * outside a node, this method runs the answer at once on the calling thread.
+     * <p>The executors get up to 256 answers at a time, fewer if {@code max.response.bytes} is above 64 KiB. Further answers wait in the node,
+     * and other queries pass them. A waiting answer never runs if the node stops, or if the executor then rejects it; the client asks again.
+     * So do not wait for all views to be released. For a command, and outside a node, this method runs the answer at once on the calling thread.
      *
-     * @param executor must run the task once, or throw an exception, which this method passes on
+     * @param executor must run the task once, or throw an exception, which this method passes on unless the answer has waited
      * @param answer writes the response to the writer that it gets. If it throws an exception, the query fails as usual
      */
     default void later(final Executor executor, final Consumer<ResponseWriter> answer) {

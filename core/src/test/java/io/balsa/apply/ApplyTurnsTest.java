@@ -76,7 +76,7 @@ class ApplyTurnsTest {
         egress.offerText(9, 9, ResponseStatus.OK, "earlier");
         atBatchEnd = () -> seen.add(answers.take(egress));
         atQuery = response -> seen.add(answers.take(egress));
-        ask();
+        ask(1);
 
         turns.lend();
         thread.doWork();
@@ -117,7 +117,7 @@ class ApplyTurnsTest {
     void shouldLimitOpenAnswersButApplyCommands() {
         atQuery = response -> response.later(tasks::add, late -> {});
         for (int i = 0; i <= OPEN_ANSWERS; i++) {
-            ask();
+            ask(1);
         }
         assertThat(settle()).isEmpty();
         agent.onCommit(log.command(session, 1, 0, "a"));
@@ -131,6 +131,82 @@ class ApplyTurnsTest {
         // These answers do not fit into the egress ring together.
         tasks.forEach(Runnable::run);
         assertThat(settle()).hasSize(OPEN_ANSWERS).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldLetOtherQueriesPassWaitingAnswers() {
+        askLater(900, tasks::add);
+        ask(2);
+        settle();
+
+        assertThat(answerTo(response -> {})).isEqualTo("reply 1,902 OK");
+
+        tasks.remove(0).run();
+        tasks.remove(0).run();
+        settle();
+        tasks.remove(OPEN_ANSWERS - 1).run();
+        assertThat(settle()).containsExactly("reply 2,901 OK");
+    }
+
+    @Test
+    void shouldLimitWaitingAnswers() {
+        final int limit = OPEN_ANSWERS + 16_384;
+        askLater(limit + 2, tasks::add);
+        assertThat(agent.queryCount()).isEqualTo(limit);
+
+        tasks.remove(0).run();
+        settle();
+
+        assertThat(agent.queryCount()).isEqualTo(limit + 1);
+    }
+
+    @Test
+    void shouldLetTheClientAskAgainWhenAWaitingAnswerIsRejected() {
+        askLater(OPEN_ANSWERS, tasks::add);
+        askLater(500, task -> {
+            throw new RejectedExecutionException("closed");
+        });
+
+        tasks.remove(0).run();
+
+        assertThat(settle())
+                .filteredOn(line -> line.endsWith("NOT_LEADER"))
+                .hasSize(500)
+                .doesNotHaveDuplicates();
+        assertThat(answerTo(response -> response.later(Runnable::run, late -> {})))
+                .endsWith("OK");
+    }
+
+    @Test
+    void shouldCountAHangOnlyWhileNoAnswerFinishes() {
+        askLater(2, tasks::add);
+        tick(5);
+        assertThat(agent.hangingTicks()).isEqualTo(5);
+        tasks.remove(1).run();
+        tick(3);
+        assertThat(agent.hangingTicks()).isEqualTo(2);
+        tasks.remove(0).run();
+        tick(3);
+        assertThat(agent.hangingTicks()).isZero();
+    }
+
+    @Test
+    void shouldMeasureTheLagAcrossShortTurns() {
+        for (int round = 0; round < 40; round++) {
+            while (log.lastIndex() < agent.appliedIndex() + 11 * BATCH) {
+                agent.onCommit(log.append(EntryType.NO_OP));
+            }
+            agent.tick();
+            assertThat(agent.behindTicks()).isEqualTo(Math.min(round, 10));
+            turns.lend();
+            thread.doWork();
+            turns.takeBack();
+        }
+
+        settle();
+        agent.tick();
+
+        assertThat(agent.behindTicks()).isZero();
     }
 
     @Test
@@ -156,14 +232,28 @@ class ApplyTurnsTest {
 
     private String answerTo(final Consumer<ResponseWriter> query) {
         atQuery = query;
-        ask();
+        ask(1);
         final List<String> lines = settle();
         assertThat(lines).hasSize(1);
         return lines.get(0);
     }
 
-    private void ask() {
-        reads.offer(1, 1, ++queryCount, new UnsafeBuffer(new byte[1]), 0, 1);
+    private void tick(final int times) {
+        for (int i = 0; i < times; i++) {
+            agent.tick();
+        }
+    }
+
+    private void askLater(final int count, final Executor executor) {
+        atQuery = response -> response.later(executor, late -> {});
+        for (int i = 0; i < count; i++) {
+            ask(1);
+            assertThat(settle()).isEmpty();
+        }
+    }
+
+    private void ask(final long connectionId) {
+        reads.offer(1, connectionId, ++queryCount, new UnsafeBuffer(new byte[1]), 0, 1);
         reads.onReady(1, 0);
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** The disk of the machine. Before each operation on a file, it calls a method of the test. */
@@ -35,6 +36,17 @@ public final class WatchedDisk {
                 super.force();
             }
         });
+    }
+
+    /** Creates a disk that always reports the same free space. */
+    public static Disk withFreeBytes(final long bytes) {
+        final FileDisk real = new FileDisk();
+        final LongSupplier free = () -> bytes;
+        return (Disk) Proxy.newProxyInstance(
+                Disk.class.getClassLoader(),
+                new Class<?>[] {Disk.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("freeBytes") ? free : invoke(method, real, arguments));
     }
 
     private static Disk wrapping(final UnaryOperator<DiskFile> wrapper) {

@@ -1,11 +1,16 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.LeaderDiskFullException;
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.Role;
+import io.balsa.disk.Disk;
+import io.balsa.disk.FileDisk;
+import io.balsa.disk.WatchedDisk;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
@@ -25,10 +30,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +64,13 @@ class ApplyThreadTest {
             .members(Arrays.stream(members).map(Member::clientAddress).collect(Collectors.joining(",")))
             .requestTimeout(Duration.ofSeconds(30))
             .build());
+    /** Pattern for the kind of the slow call and the id of its node. */
     private volatile String slowCall = "";
+    /** Time of a slow call, 0 if it lasts until the release. */
+    private volatile long slowCallMs;
+
+    private volatile IntPredicate isFull = nodeId -> false;
+    private Disk disk = new FileDisk();
     private long stallMs = NodeSetting.APPLY_STALL_MS.defaultValue();
 
     @AfterEach
@@ -125,6 +138,113 @@ class ApplyThreadTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {0, 300})
+    void shouldHandOverEachTimeALaggingNodeBecomesLeader(final long callMs) {
+        final int slowId = start(3).config().nodeId() % 3 + 1;
+        slowCallMs = callMs;
+        slowCall = "apply" + slowId;
+        burst().join();
+
+        for (int time = 0; time < 3; time++) {
+            leader().transferLeadership(slowId).join();
+            client.command(REQUEST);
+            assertThat(leader().config().nodeId()).isNotEqualTo(slowId);
+        }
+    }
+
+    @Test
+    void shouldNotChooseALaggingSuccessorWhenTheLeaderStops() {
+        stallMs = 500;
+        final RaftNode first = start(3);
+        final long term = first.status().term();
+        slowCall = "apply" + (first.config().nodeId() == 1 ? 2 : 1);
+        client.command(REQUEST);
+        block();
+
+        first.close();
+
+        client.command(REQUEST);
+        assertThat(leader().status().term()).isEqualTo(term + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 20})
+    void shouldKeepEvenANewLeaderWhenAllNodesLag(final long callMs) {
+        stallMs = 1_000;
+        final RaftNode first = start(3);
+        final long term = first.status().term();
+        slowCallMs = callMs;
+        slowCall = "apply.";
+        final CompletableFuture<?> commands = burst();
+        entered.join();
+        block();
+
+        first.transferLeadership(first.config().nodeId() % 3 + 1).join();
+        block();
+        block();
+
+        release.complete(null);
+        commands.join();
+        assertThat(nodes).allMatch(node -> node.status().term() == term + 1);
+    }
+
+    @Test
+    void shouldLimitTheLogOfALaggingFollowerByItsFreeSpace() {
+        disk = WatchedDisk.withFreeBytes(4 << 20);
+        final RaftNode follower = nodes.get(start(3).config().nodeId() % 3);
+        slowCall = "apply" + follower.config().nodeId();
+
+        for (int i = 0; i < 50; i++) {
+            burst().join();
+        }
+        block();
+
+        assertThat(follower.status().lastIndex()).isLessThan(40 * BURST);
+        release.complete(null);
+        Spin.until(() -> follower.appliedIndex() == leader().appliedIndex());
+        assertThat(countIn(follower.query(REQUEST, ReadMode.LOCAL).join())).isEqualTo(1 + 50 * BURST);
+    }
+
+    @Test
+    void shouldHandOverWhenLateAnswersHang() {
+        stallMs = 500;
+        final RaftNode first = start(3);
+        slowCall = "late" + first.config().nodeId();
+
+        assertThat(countIn(client.query(REQUEST))).isOne();
+
+        assertThat(leader()).isNotSameAs(first);
+    }
+
+    @Test
+    void shouldHandOverOnlyWhenAFullDiskIsTheReasonForARejection() {
+        final RaftNode first = start(3);
+        assertThatThrownBy(() -> client.command(new byte[1])).isInstanceOf(LeaderDiskFullException.class);
+        block();
+        assertThat(leader()).isSameAs(first);
+
+        isFull = nodeId -> nodeId == first.config().nodeId();
+        Spin.until(this::tryCommand);
+
+        assertThat(leader()).isNotSameAs(first);
+    }
+
+    @Test
+    void shouldKeepALeaderWhenTheDisksOfAllStatesAreFull() {
+        final long term = start(3).status().term();
+        isFull = nodeId -> true;
+
+        Spin.until(() -> !tryCommand() && leader().status().term() >= term + 3);
+        block();
+
+        assertThat(tryCommand()).isFalse();
+        assertThat(leader().status().term()).isEqualTo(term + 3);
+        assertThat(leader().status().rejectsWrites()).isTrue();
+        isFull = nodeId -> false;
+        Spin.until(() -> !leader().status().rejectsWrites());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"query", "late"})
     void shouldStopWhenAQueryMeetsADiskError(final String kind) throws InterruptedException {
         final RaftNode leader = start(3);
@@ -155,10 +275,24 @@ class ApplyThreadTest {
     private RaftNode start(final int count) {
         IntStream.rangeClosed(1, count).forEach(this::launch);
         client.command(REQUEST);
-        return nodes.stream()
+        return leader();
+    }
+
+    private RaftNode leader() {
+        final List<RaftNode> leaders = new ArrayList<>();
+        Spin.until(() -> leaders.addAll(nodes.stream()
                 .filter(node -> node.status().role() == Role.LEADER)
-                .findAny()
-                .orElseThrow();
+                .toList()));
+        return leaders.get(0);
+    }
+
+    private boolean tryCommand() {
+        try {
+            client.command(REQUEST);
+            return true;
+        } catch (final LeaderDiskFullException e) {
+            return false;
+        }
     }
 
     private RaftNode launch(final int nodeId) {
@@ -175,7 +309,11 @@ class ApplyThreadTest {
                 .set(NodeSetting.STATE_COMPARE_ENTRIES, BURST / 2)
                 .set(NodeSetting.APPLY_STALL_MS, stallMs)
                 .build();
-        nodes.add(RaftNode.launch(config, new Counter(nodeId), FatalErrorPolicy.log()));
+        nodes.add(RaftNode.launch(
+                new MachineEnvironment(disk, SystemNanoClock.INSTANCE),
+                config,
+                new Counter(nodeId),
+                FatalErrorPolicy.log()));
         return nodes.get(nodeId - 1);
     }
 
@@ -192,10 +330,22 @@ class ApplyThreadTest {
         }
 
         private void call(final String kind) {
-            if (slowCall.equals(kind + nodeId)) {
+            if ((kind + nodeId).matches(slowCall)) {
                 entered.complete(null);
-                release.join();
+                (slowCallMs == 0 ? release : release.copy().completeOnTimeout(null, slowCallMs, TimeUnit.MILLISECONDS))
+                        .join();
             }
+        }
+
+        @Override
+        public boolean canTake(
+                final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+            return length == REQUEST.length && !isDiskFull();
+        }
+
+        @Override
+        public boolean isDiskFull() {
+            return isFull.test(nodeId);
         }
 
         @Override

@@ -24,6 +24,7 @@ class BlockedCallsTest {
     private final RunningCall call = new RunningCall();
     private final List<Long> toldBusy = new ArrayList<>();
     private final BlockedCalls blocked = new BlockedCalls(1, clock, call, toldBusy::add);
+    private long unansweredTicks;
 
     @Test
     void shouldNameACallWhileItBlocksAndAfterwards() {
@@ -61,6 +62,15 @@ class BlockedCallsTest {
         assertThat(log.linesWith("blocked")).hasSize(1);
     }
 
+    @Test
+    void shouldNotBeLiveWhenLateAnswersHang() {
+        final NodeConfig config = SteppedCluster.config(1).build();
+        unansweredTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
+        assertThat(page("/livez").status()).isEqualTo(200);
+        unansweredTicks++;
+        assertThat(page("/livez").status()).isEqualTo(503);
+    }
+
     private void watch(final long ms) {
         for (long passed = 0; passed < ms; passed += BlockedCalls.LOOK_MS) {
             blocked.doWork();
@@ -70,8 +80,8 @@ class BlockedCallsTest {
 
     private HttpPage page(final String path) {
         final NodeConfig config = SteppedCluster.config(1).build();
-        final NodePages pages =
-                new NodePages(config, new PublishedStatus(config, clock), blocked, () -> null, List.of());
+        final NodePages pages = new NodePages(
+                config, new PublishedStatus(config, clock), blocked, () -> unansweredTicks, () -> null, List.of());
         return Objects.requireNonNull(pages.all().get(path)).get();
     }
 }

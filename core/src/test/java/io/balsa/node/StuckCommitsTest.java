@@ -83,7 +83,7 @@ class StuckCommitsTest {
 
     private void tick(final int times) {
         for (int i = 0; i < times; i++) {
-            stuckCommits.tick(new HandOver(raft));
+            stuckCommits.tick(new HandOver(raft, peerId -> false));
         }
     }
 
@@ -187,7 +187,7 @@ class StuckCommitsTest {
             for (int nodeId = 2; nodeId <= 5; nodeId++) {
                 ofFive.onAppendReply(nodeId, ofFive.term(), false, storedIndexes[nodeId], 0, 0, 0);
             }
-            stuckCommits.tick(new HandOver(ofFive));
+            stuckCommits.tick(new HandOver(ofFive, peerId -> false));
         }
         ofFive.drain(output);
 
@@ -209,7 +209,7 @@ class StuckCommitsTest {
 
         for (int index = 1; index <= PATIENCE_TICKS; index++) {
             restarted.onAppendReply(2, restarted.term(), false, index, 0, 0, 0);
-            stuckCommits.tick(new HandOver(restarted));
+            stuckCommits.tick(new HandOver(restarted, peerId -> false));
         }
 
         assertThat(restarted.commitIndex()).isZero();

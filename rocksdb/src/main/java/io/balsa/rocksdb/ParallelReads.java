@@ -1,6 +1,8 @@
 package io.balsa.rocksdb;
 
 import io.balsa.statemachine.ResponseWriter;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +15,7 @@ final class ParallelReads implements AutoCloseable {
     private static final int THREADS = 8;
 
     private final RocksDB rocks;
+    private final Set<Snapshot> views = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
         final Thread thread = new Thread(task, "balsa-rocksdb-reader");
         thread.setDaemon(true);
@@ -25,10 +28,12 @@ final class ParallelReads implements AutoCloseable {
 
     void answer(final ResponseWriter response, final BiConsumer<Snapshot, ResponseWriter> answer) {
         final Snapshot view = rocks.getSnapshot();
+        views.add(view);
         response.later(threads, late -> {
             try {
                 answer.accept(view, late);
             } finally {
+                views.remove(view);
                 rocks.releaseSnapshot(view);
             }
         });
@@ -46,6 +51,9 @@ final class ParallelReads implements AutoCloseable {
                 isInterrupted = true;
             }
         }
+        // The answers of these views still wait in the node. They never run, because the executor rejects them.
+        views.forEach(rocks::releaseSnapshot);
+        views.clear();
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }

@@ -92,7 +92,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     protected void configure(final Options options) {}
 
     /**
-     * Answers a query on one of eight reader threads, so that its disk reads delay neither commands nor other queries. Call this once, as the last
+     * Answers a query on one of eight reader threads, so that its disk reads delay neither commands nor fast queries. Call this once, as the last
      * step of a query, and copy the bytes of the query first. The answer sees the state of this moment, so it is linearizable.
      */
     protected final void later(final ResponseWriter response, final BiConsumer<StateReader, ResponseWriter> answer) {
@@ -182,7 +182,12 @@ public abstract class RocksStateMachine implements DiskStateMachine {
             final int length,
             final long pendingBytes,
             final StateReader state) {
-        return reserve == null || reserve.isIntact(System.nanoTime());
+        return !isDiskFull();
+    }
+
+    @Override
+    public boolean isDiskFull() {
+        return reserve != null && !reserve.isIntact(System.nanoTime());
     }
 
     @Override

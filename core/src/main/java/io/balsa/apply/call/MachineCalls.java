@@ -230,6 +230,16 @@ public final class MachineCalls {
         }
     }
 
+    /** Calls {@link DiskStateMachine#isDiskFull}. Returns false for a state machine in memory. */
+    public boolean isDiskFull() {
+        running.begin(ServiceCall.ADMISSION);
+        try {
+            return stateMachine instanceof DiskStateMachine onDisk && onDisk.isDiskFull();
+        } finally {
+            running.end();
+        }
+    }
+
     /** Lets the state machine begin a snapshot or a checkpoint. If this throws, returns a view that fails when it is written. */
     public @Nullable StateSnapshot beginSnapshot(final Supplier<@Nullable StateSnapshot> call) {
         running.begin(ServiceCall.SNAPSHOT);

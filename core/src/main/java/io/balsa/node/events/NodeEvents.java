@@ -223,6 +223,16 @@ public final class NodeEvents {
                 index);
     }
 
+    public static void lagging(final int nodeId, final long appliedIndex, final long commitIndex) {
+        log(
+                System.Logger.Level.WARNING,
+                "the state machine of node {0} is behind or hangs, so other nodes are preferred as leader:"
+                        + " appliedIndex={1}, commitIndex={2}; if this lasts, check the disk and take a thread dump",
+                nodeId,
+                appliedIndex,
+                commitIndex);
+    }
+
     public static void diskFull(final int nodeId, final String reason) {
         log(
                 System.Logger.Level.WARNING,

@@ -136,7 +136,15 @@ public final class Host implements AutoCloseable {
             dutyCycle = newDutyCycle(transport, clients, disk);
             metrics = newMetrics(parts, clients);
             closing(environment.openMonitoringPort(
-                    config, new NodePages(config, published, blockedCalls, dutyCycle::stopReason, metrics).all()));
+                    config,
+                    new NodePages(
+                                    config,
+                                    published,
+                                    blockedCalls,
+                                    parts.apply()::unansweredTicks,
+                                    dutyCycle::stopReason,
+                                    metrics)
+                            .all()));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(opened);
             throw e;

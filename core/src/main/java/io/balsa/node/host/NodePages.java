@@ -11,6 +11,7 @@ import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class NodePages {
     private final NodeConfig config;
     private final PublishedStatus status;
     private final BlockedCalls blocked;
+    private final LongSupplier unansweredTicks;
     private final Supplier<@Nullable Throwable> failure;
     private final List<Metric> metrics;
 
@@ -42,11 +44,13 @@ public final class NodePages {
             final NodeConfig config,
             final PublishedStatus status,
             final BlockedCalls blocked,
+            final LongSupplier unansweredTicks,
             final Supplier<@Nullable Throwable> failure,
             final List<Metric> metrics) {
         this.config = config;
         this.status = status;
         this.blocked = blocked;
+        this.unansweredTicks = unansweredTicks;
         this.failure = failure;
         this.metrics = metrics;
     }
@@ -63,6 +67,10 @@ public final class NodePages {
         final Throwable reason = failure.get();
         if (reason != null) {
             return HttpPage.plain(UNAVAILABLE, "the node has stopped: reason=" + reason);
+        }
+        final long unansweredMs = unansweredTicks.getAsLong() * config.get(NodeSetting.TICK_MS);
+        if (unansweredMs > config.get(NodeSetting.APPLY_STALL_MS)) {
+            return HttpPage.plain(UNAVAILABLE, "the service finishes no late answer to a query: ms=" + unansweredMs);
         }
         final long blockedNs = blocked.blockedNs();
         final long hangingNs = blocked.hasApplyThread()

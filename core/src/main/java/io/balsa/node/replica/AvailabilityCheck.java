@@ -2,8 +2,10 @@ package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
+import io.balsa.network.Feature;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.leadership.ApplyLag;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.leadership.ImpairedLeader;
@@ -11,6 +13,7 @@ import io.balsa.node.replica.leadership.MissingLeader;
 import io.balsa.node.replica.leadership.PreferredLeader;
 import io.balsa.node.replica.leadership.StuckCommits;
 import io.balsa.node.replica.members.AdminRequests;
+import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
@@ -28,8 +31,8 @@ final class AvailabilityCheck {
     /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
     private static final int MANY_ELECTIONS = 10;
 
-    private final long applyStallTicks;
     private final Raft raft;
+    private final Features features;
     private final HandOver handOver;
     private final ClientRequests requests;
     private final ApplyAgent apply;
@@ -37,6 +40,7 @@ final class AvailabilityCheck {
     private final GracefulStop gracefulStop;
     private final StrandedReads strandedReads;
     private final ImpairedLeader impairedLeader;
+    private final ApplyLag applyLag;
     private final StuckCommits stuckCommits;
     private final MissingLeader missingLeader;
     private final LaterMembers laterMembers;
@@ -49,9 +53,10 @@ final class AvailabilityCheck {
             final WaitingReads reads) {
         final NodeConfig config = parts.config();
         final IntPredicate isConnected = parts.features()::isConnected;
+        final IntPredicate isFit = isConnected.and(peerId -> !parts.reports().isLagging(peerId));
         this.requests = requests;
         raft = parts.raft();
-        applyStallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
+        features = parts.features();
         handOver = parts.handOver();
         apply = parts.apply();
         adminRequests = parts.adminRequests();
@@ -66,7 +71,12 @@ final class AvailabilityCheck {
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
         laterMembers = new LaterMembers(config, raft, host.addresses()::nodeIds, isConnected);
-        preferredLeader = new PreferredLeader(config, stallTicks, isConnected);
+        preferredLeader = new PreferredLeader(config, stallTicks, isFit);
+        applyLag = new ApplyLag(
+                config,
+                apply,
+                isFit.and(peerId -> !features.isBlockedBy(peerId, Feature.LAG_REPORTS)),
+                parts.reports()::tellLagging);
     }
 
     /** Returns the maximum number of ticks that a healthy cluster needs to elect a leader that can commit. */
@@ -88,8 +98,10 @@ final class AvailabilityCheck {
             gracefulStop.tick(handOver);
         }
         stuckCommits.tick(handOver);
-        // A state machine that hangs is treated like a full disk: the other nodes may well have the same problem.
-        final boolean takesNoWrites = requests.isDiskFull() || apply.lentTicks() > applyStallTicks;
+        applyLag.tick(handOver);
+        // Members of an older release do not report whether they hang too. That is the same problem as with full disks.
+        final boolean takesNoWrites =
+                requests.isDiskFull() || (applyLag.isHanging() && !features.isAllowed(Feature.LAG_REPORTS));
         impairedLeader.tick(handOver, takesNoWrites, apply.isAwaitingRestore());
         preferredLeader.tick(handOver);
         missingLeader.tick(raft);

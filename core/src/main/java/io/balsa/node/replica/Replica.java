@@ -185,9 +185,7 @@ public final class Replica {
         originSearch.tick();
         tickState();
         parts.snapshots().tick();
-        if (turns != null) {
-            turns.tick();
-        }
+        apply.tick();
     }
 
     private void tickState() {

@@ -94,7 +94,7 @@ public final class ReplicaParts {
         reports = new PeerReports(config, raft, peerIndexes, zones, newestCommandVersion);
         features = new Features(nodeId, raft.status(), reports);
         witnessRule = new WitnessRule(config, raft, features);
-        handOver = new HandOver(raft);
+        handOver = new HandOver(raft, reports::isLagging);
         adminRequests = new AdminRequests(
                 config, handOver, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
         gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));

@@ -96,6 +96,18 @@ final class SnapshotSpace implements Agent {
         return isLimited ? beyondNextBytes() : Long.MAX_VALUE;
     }
 
+    /**
+     * Like {@link #newFileBytes}, but also leaves as much space as the unapplied entries take. A state on disk needs it to apply them.
+     * Otherwise the log of a slow follower would fill the disk, and the state could never catch up.
+     */
+    long newFileBytesBesideState() {
+        final long bytes = newFileBytes();
+        final long unappliedBytes =
+                logBytesUntil.applyAsLong(Long.MAX_VALUE) - logBytesUntil.applyAsLong(stateIndex.getAsLong());
+        // Even a few unapplied entries can be in two files.
+        return bytes == Long.MAX_VALUE ? bytes : bytes - Math.max(0, unappliedBytes - 2 * segmentBytes);
+    }
+
     /** Returns the free space that would remain after the next snapshot, in bytes. */
     private long beyondNextBytes() {
         final SnapshotFile newest = store.latest();

@@ -79,7 +79,7 @@ public final class SnapshotWork {
         final SnapshotSpace space =
                 new SnapshotSpace(store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
         if (policy.everyEntries() > 0) {
-            log.limitNewFiles(space::newFileBytes);
+            log.limitNewFiles(apply.diskState() == null ? space::newFileBytes : space::newFileBytesBesideState);
         }
         stale = new StaleFiles(store, older, clock, policy.everyEntries() > 0 ? policy.segmentBytes() : Long.MAX_VALUE);
         catchUps = new CatchUps(replica, () -> Math.max(policy.mostLogBytes(), stale.stateBytes()));

@@ -85,6 +85,28 @@ class SnapshotSpaceTest {
         assertThat(space.newFileBytes()).isLessThan(STATE_BYTES);
     }
 
+    @Test
+    void shouldLeaveSpaceForAStateOnDiskToApplyTheLog() throws IOException {
+        final SnapshotStore store = storeWithSnapshot();
+        disk.limitTo(disk.usedBytes() + 2 * STATE_BYTES);
+        // Each of 100 entries fills a file.
+        final SnapshotSpace space = new SnapshotSpace(
+                store,
+                writer(),
+                () -> nowNs,
+                SEGMENT_BYTES,
+                index -> Math.min(index, 100) * SEGMENT_BYTES,
+                () -> stateIndex);
+
+        assertThat(space.newFileBytesBesideState()).isNegative();
+        stateIndex = 97;
+        assertThat(space.newFileBytesBesideState()).isEqualTo(space.newFileBytes() - SEGMENT_BYTES);
+        stateIndex = 98;
+        assertThat(space.newFileBytesBesideState()).isEqualTo(space.newFileBytes());
+        stateIndex = SNAPSHOT_INDEX - 1;
+        assertThat(space.newFileBytesBesideState()).isEqualTo(Long.MAX_VALUE);
+    }
+
     private SnapshotSpace newSpace(final SnapshotStore store) {
         return new SnapshotSpace(store, writer(), () -> nowNs, SEGMENT_BYTES, index -> oldLogBytes, () -> stateIndex);
     }

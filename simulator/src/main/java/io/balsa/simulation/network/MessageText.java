@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
@@ -161,6 +162,7 @@ public final class MessageText {
             case ReadRequestDecoder.TEMPLATE_ID -> tell("ReadRequest", 0, "");
             case ReadReplyDecoder.TEMPLATE_ID -> tell("ReadReply", 0, "");
             case IndexReportDecoder.TEMPLATE_ID -> tell("IndexReport", 0, "");
+            case LaggingDecoder.TEMPLATE_ID -> tell("Lagging", 0, "");
             case ZoneDecoder.TEMPLATE_ID -> tell("Zone", 0, "");
             case LogOriginDecoder.TEMPLATE_ID -> tell("LogOrigin", 0, "");
             case AnnouncementDecoder.TEMPLATE_ID -> tell("Announcement", 0, "");

@@ -4,6 +4,7 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
+import java.util.function.IntPredicate;
 
 /**
  * Starts each transfer of leadership, and knows which members can take over. Other classes decide when a {@link Reason} holds.
@@ -20,7 +21,7 @@ public final class HandOver {
         PREFERENCE,
         /** An operator has named the next leader. */
         OPERATOR,
-        /** This node's disk is full, or the node is loading a snapshot. */
+        /** This node's disk is full, its state machine lags, or the node is loading a snapshot. */
         IMPAIRED,
         /** A majority cannot store this leader's last entries. The successor takes over without them. */
         STUCK_COMMITS,
@@ -32,10 +33,13 @@ public final class HandOver {
     static final long ALL = -1;
 
     private final Raft raft;
+    private final IntPredicate isLagging;
     private Reason running = Reason.PREFERENCE;
 
-    public HandOver(final Raft raft) {
+    /** @param isLagging returns whether the state machine of a peer {@linkplain ApplyLag lags}; such a peer is the last choice */
+    public HandOver(final Raft raft, final IntPredicate isLagging) {
         this.raft = raft;
+        this.isLagging = isLagging;
     }
 
     public Raft raft() {
@@ -61,12 +65,19 @@ public final class HandOver {
      * @return false if the transfer did not start, for example because no follower has recently sent a message
      */
     public boolean tryLeave() {
+        return tryLeave(~slotsWhere(isLagging)) || tryLeave(ALL);
+    }
+
+    private boolean tryLeave(final long slotMask) {
         final Membership membership = raft.membership();
         int bestId = 0;
         long bestIndex = -1;
         for (int slot = 0; slot < membership.memberCount(); slot++) {
             final Progress progress = raft.status().progressAt(slot);
-            if (canLead(membership.memberAt(slot)) && progress.isActive() && progress.matchIndex() > bestIndex) {
+            if ((slotMask & 1L << slot) != 0
+                    && canLead(membership.memberAt(slot))
+                    && progress.isActive()
+                    && progress.matchIndex() > bestIndex) {
                 bestId = membership.memberAt(slot);
                 bestIndex = progress.matchIndex();
             }
@@ -85,6 +96,21 @@ public final class HandOver {
      * @param slotMask one bit for the slot of each member that may be chosen
      */
     int nextAfter(final int memberId, final long slotMask) {
+        final int fitId = nextIn(memberId, slotMask & ~slotsWhere(isLagging));
+        return fitId != 0 ? fitId : nextIn(memberId, slotMask);
+    }
+
+    /** Returns one bit for the slot of each member whose id passes a test. */
+    long slotsWhere(final IntPredicate test) {
+        final Membership membership = raft.membership();
+        long mask = 0;
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            mask |= test.test(membership.memberAt(slot)) ? 1L << slot : 0;
+        }
+        return mask;
+    }
+
+    private int nextIn(final int memberId, final long slotMask) {
         final Membership membership = raft.membership();
         final int count = membership.memberCount();
         final int lastSlot = Math.max(membership.slotOf(memberId), 0);

@@ -4,7 +4,7 @@ import io.balsa.consensus.Raft;
 
 /**
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
- * because its disk is full, or it is loading a received snapshot. An apply thread that hangs counts as a full disk.
+ * because its disk is full, or it is loading a received snapshot. For a slow state machine, see {@link ApplyLag}.
  *
  * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
  * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes

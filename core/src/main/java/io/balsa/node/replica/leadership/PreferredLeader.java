@@ -38,7 +38,7 @@ public final class PreferredLeader {
 
     private final int electionTicks;
     private final int stallTicks;
-    private final IntPredicate isConnected;
+    private final IntPredicate isFit;
     /** The nodes with a higher priority than this node, the highest first. */
     private final Successor[] successors;
     /** Number of ticks for which this node has been leader. */
@@ -50,12 +50,12 @@ public final class PreferredLeader {
      * Reads the priorities from the node's settings.
      *
      * @param stallTicks number of ticks after which a leader with a blocked disk steps down, 0 for no limit
-     * @param isConnected returns whether a node is connected
+     * @param isFit returns whether a node is connected, and its state machine does not {@linkplain ApplyLag lag}
      */
-    public PreferredLeader(final NodeConfig config, final int stallTicks, final IntPredicate isConnected) {
+    public PreferredLeader(final NodeConfig config, final int stallTicks, final IntPredicate isFit) {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         this.stallTicks = stallTicks;
-        this.isConnected = isConnected;
+        this.isFit = isFit;
         successors = IntStream.of(config.preferredLeaders())
                 .takeWhile(nodeId -> nodeId != config.nodeId())
                 .mapToObj(Successor::new)
@@ -109,9 +109,7 @@ public final class PreferredLeader {
 
         void watch(final HandOver handOver) {
             final Raft raft = handOver.raft();
-            if (raft.leaderId() == nodeId
-                    || !isConnected.test(nodeId)
-                    || (knowsFollowers() && !isReplicating(handOver))) {
+            if (raft.leaderId() == nodeId || !isFit.test(nodeId) || (knowsFollowers() && !isReplicating(handOver))) {
                 steadyTicks = 0;
             } else if (!knowsFollowers() || hasAllEntries(raft)) {
                 steadyTicks++;

@@ -35,4 +35,7 @@ public interface IndexReportHandler {
      * @param zone number of the zone, starting at 1
      */
     default void onZone(final int from, final int zone) {}
+
+    /** Receives the report that the state machine of a peer is behind or hangs. The peer repeats it as long as that lasts. */
+    default void onLagging(final int from) {}
 }

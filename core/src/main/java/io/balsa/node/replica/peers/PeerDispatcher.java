@@ -10,6 +10,7 @@ import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
@@ -263,6 +264,7 @@ public final class PeerDispatcher implements FrameHandler {
             case LogOriginDecoder.TEMPLATE_ID -> LogOriginDecoder.BLOCK_LENGTH;
             case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
+            case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;
@@ -302,6 +304,10 @@ public final class PeerDispatcher implements FrameHandler {
             case IndexReportDecoder.TEMPLATE_ID -> onIndexReport(from, buffer, block);
             case StateHashDecoder.TEMPLATE_ID -> onStateHash(from, buffer, block);
             case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(buffer, block);
+            case LaggingDecoder.TEMPLATE_ID -> {
+                indexReports.onLagging(from);
+                yield null;
+            }
             case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
             case ExceptionCountDecoder.TEMPLATE_ID -> onExceptionCount(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);

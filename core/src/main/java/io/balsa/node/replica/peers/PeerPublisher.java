@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.ExceptionCountEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyEncoder;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
+import io.balsa.codec.sbe.peer.LaggingEncoder;
 import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestEncoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestEncoder;
@@ -296,6 +297,12 @@ public class PeerPublisher {
         zone.wrap(sender.begin(ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
                 .zone(number);
         return (version != ProtocolVersions.NONE && !Feature.ZONES.isIn(version)) || sender.send(peerId);
+    }
+
+    /** See {@link IndexReportHandler#onLagging}. Sends nothing to a peer of an older release. */
+    void sendLagging(final int peerId) {
+        sender.begin(LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
+        sender.send(peerId);
     }
 
     /** Sends a hash of this node's state; see {@link StateHashHandler#onStateHash}. */

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
+ * <p>A node also reports while its state machine lags, see {@link io.balsa.node.replica.leadership.ApplyLag}.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 public final class PeerReports implements IndexReportHandler {
@@ -44,6 +46,7 @@ public final class PeerReports implements IndexReportHandler {
 
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
+        private long laggingUntilTick;
 
         Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
             nodeId = held.nodeId();
@@ -122,6 +125,7 @@ public final class PeerReports implements IndexReportHandler {
     public void onPeerConnected(final int peerId) {
         final Peer before = byId.get(peerId);
         final Peer peer = new Peer(before == null ? indexes.add(peerId) : before.held, true);
+        peer.laggingUntilTick = before == null ? 0 : before.laggingUntilTick;
         byId.put(peerId, peer);
         zones.set(peerId, 0);
         tell(peer);
@@ -153,6 +157,29 @@ public final class PeerReports implements IndexReportHandler {
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
         return commandVersionOf(peerId) == WITNESS;
+    }
+
+    /** Tells the connected peers that the state machine of this node lags. */
+    public void tellLagging() {
+        if (peers != null) {
+            for (final PeerIndexes.HeldIndex held : indexes.all()) {
+                peers.sendLagging(held.nodeId());
+            }
+        }
+    }
+
+    /** Returns whether a peer has reported within the longest election timeout that its state machine lags. */
+    public boolean isLagging(final int peerId) {
+        final Peer peer = byId.get(peerId);
+        return peer != null && ticks < peer.laggingUntilTick;
+    }
+
+    @Override
+    public void onLagging(final int from) {
+        final Peer peer = byId.get(from);
+        if (peer != null) {
+            peer.laggingUntilTick = ticks + 2L * ticksBetween;
+        }
     }
 
     @Override

@@ -82,6 +82,9 @@ public final class ClientRequests implements IngressHandler {
     /** Length of the longest entry that did not fit into the log since the disk became full. */
     private int missedBytes;
 
+    /** Whether the state machine has rejected a command while its disk was full, and that disk is still full. */
+    private boolean stateFull;
+
     private boolean othersFull;
 
     public ClientRequests(
@@ -112,6 +115,9 @@ public final class ClientRequests implements IngressHandler {
     public int startCycle() {
         if (apply.isLent()) {
             return 0;
+        }
+        if (stateFull && apply.isAtHand()) {
+            stateFull = apply.isDiskFull();
         }
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
@@ -186,8 +192,11 @@ public final class ClientRequests implements IngressHandler {
         if (mustWait(length)) {
             return false;
         }
-        if (isRefused(length + clock.entryBytes())
-                || !apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()))) {
+        if (isRefused(length + clock.entryBytes())) {
+            return refuseCommand(connectionId, sessionId, sequence, refusal());
+        }
+        if (!apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()))) {
+            stateFull = apply.isDiskFull();
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
@@ -390,7 +399,7 @@ public final class ClientRequests implements IngressHandler {
 
     /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */
     public boolean isDiskFull() {
-        return diskFull && !log.canTake(missedBytes);
+        return stateFull || (diskFull && !log.canTake(missedBytes));
     }
 
     /** Returns whether a request stays in the ring: the apply thread is busy, or the log knows only after a sync whether it has room. */

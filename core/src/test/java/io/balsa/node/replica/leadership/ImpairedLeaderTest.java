@@ -45,7 +45,7 @@ class ImpairedLeaderTest {
 
     private void tickFull(final int times) {
         for (int i = 0; i < times; i++) {
-            impairedLeader.tick(new HandOver(raft), true, false);
+            impairedLeader.tick(new HandOver(raft, peerId -> false), true, false);
         }
     }
 
@@ -109,11 +109,11 @@ class ImpairedLeaderTest {
         int askedCount = 0;
         for (int time = 0; time < 12; time++) {
             lead();
-            preferred.tick(new HandOver(raft), true, false);
+            preferred.tick(new HandOver(raft, peerId -> false), true, false);
             askedCount += raft.status().transferTargetId() == 0 ? 0 : 1;
             raft.stepDown();
             for (int tick = 0; tick < 10 * TICKS_BETWEEN; tick++) {
-                preferred.tick(new HandOver(raft), true, false);
+                preferred.tick(new HandOver(raft, peerId -> false), true, false);
             }
         }
 
