@@ -106,7 +106,9 @@ public record PeersRecord(
         for (final PeerTrial trial : trials) {
             for (final LoadFigures figures : trial.loads()) {
                 final LatencySummary latency = figures.latency();
-                if (latency == null || figures.failure() != null || figures.load().kills()) {
+                if (latency == null
+                        || figures.failure() != null
+                        || figures.load().kills()) {
                     continue;
                 }
                 // Little's law.

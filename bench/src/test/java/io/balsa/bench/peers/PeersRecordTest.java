@@ -28,6 +28,7 @@ class PeersRecordTest {
     void shouldNameOnlyTheClosedLoopsThatTheClientsDidNotFill(@TempDir final Path place) throws IOException {
         assertThat(SamplePeers.write(place).read().unreachedLoads())
                 .hasSize(3)
-                .allMatch(line -> line.endsWith(": 256 outstanding: the clients kept only 10 outstanding; raise --clients"));
+                .allMatch(line ->
+                        line.endsWith(": 256 outstanding: the clients kept only 10 outstanding; raise --clients"));
     }
 }

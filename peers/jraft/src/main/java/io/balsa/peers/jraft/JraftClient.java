@@ -1,6 +1,5 @@
 package io.balsa.peers.jraft;
 
-import io.balsa.bench.peers.system.Requests;
 import com.alipay.sofa.jraft.RouteTable;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.CliOptions;
@@ -9,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.Requests;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
