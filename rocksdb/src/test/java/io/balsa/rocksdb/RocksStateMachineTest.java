@@ -1,6 +1,7 @@
 package io.balsa.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -201,7 +203,9 @@ class RocksStateMachineTest {
     }
 
     private static void onOtherThread(final Runnable task) {
-        CompletableFuture.runAsync(task, each -> new Thread(each).start()).join();
+        final FutureTask<Void> result = new FutureTask<>(task, null);
+        new Thread(result).start();
+        assertThatCode(result::get).doesNotThrowAnyException();
     }
 
     @Test
