@@ -24,18 +24,9 @@ import java.util.stream.Stream;
  * <p>Either file may be missing.
  */
 public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) {
-    /**
-     * The heap is small, because a node allocates almost nothing while it serves, and keeps its data off-heap. With less inlining, the JIT
-     * compiler is done sooner.
-     */
-    private static final List<String> DEFAULT_JVM_ARGUMENTS = List.of(
-            "-XX:+UseSerialGC",
-            "-Xms64m",
-            "-Xmx256m",
-            "-XX:MaxDirectMemorySize=4g",
-            "-Xshare:auto",
-            "-XX:FreqInlineSize=60",
-            "-XX:InlineSmallCode=500");
+    /** The heap is small, because a node allocates almost nothing while it serves, and keeps its data off-heap. */
+    private static final List<String> DEFAULT_JVM_ARGUMENTS =
+            List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-Xshare:auto");
 
     /**
      * Matches a line that contains anything besides a single flag: a second flag, a comment, a continuation backslash, or a value after a
