@@ -402,6 +402,10 @@ public final class LogInspector {
      * If the manifest is lost and the snapshot covers no gap, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
+        if (manifestDamage == null && header.sequence() == firstSegment) {
+            // The manifest says where this segment begins. A file that begins elsewhere is an old copy.
+            return;
+        }
         final long previousIndex = header.firstIndex() - 1;
         final SegmentReport previous = reports.isEmpty() ? null : reports.get(reports.size() - 1);
         final boolean isGap = previous != null && previous.state() != State.LEFTOVER && previous.firstIndex() == 0;

@@ -123,6 +123,36 @@ class LogSalvageTest {
         }
     }
 
+    /** The segments were written again with other entries, so an old copy has the right number, but the wrong first index. */
+    @ParameterizedTest
+    @CsvSource({"2, 500", "3, 500", "4, 500", "2, 2000", "3, 2000", "4, 2000"})
+    void shouldRepairALogInWhichASegmentIsAnOldCopy(final int sequence, final int oldLength) {
+        final byte[] old;
+        try (DataDirectory directory = open(disk);
+                SegmentedLog log = directory.openLog()) {
+            append(log, 80, 1, oldLength);
+            log.force();
+            old = disk.contentOf(segment(sequence));
+            log.truncateSuffix(1);
+            append(log, 50, 2, 1000);
+            log.force();
+            log.compactPrefix(13);
+            prepareAll(log);
+        }
+        disk.damage(segment(sequence), 0, old);
+
+        for (int snapshotIndex = 11; snapshotIndex <= 50; snapshotIndex += 3) {
+            final SimDisk found = disk.afterPowerCut(Survival.ALL, new Random(1));
+            final long lastIndex = repairedLastIndex(found, new NewestSnapshot(snapshotIndex, 2));
+
+            try (DataDirectory directory = open(found)) {
+                assertThat(Math.max(lastIndex, directory.state().mustCatchUpTo()))
+                        .as("kept or marked as lost, snapshot at %d", snapshotIndex)
+                        .isGreaterThanOrEqualTo(50);
+            }
+        }
+    }
+
     /** Entries 1 to 50 are in segments of 11 entries. Entry 14 is damaged, and the log may begin after it with entry 23. */
     @ParameterizedTest
     @CsvSource({"21, 0, 13", "22, 22, 50", "40, 22, 50", "50, 22, 50"})
