@@ -4,7 +4,6 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.monitoring.TimeHistogram;
-import io.balsa.node.replica.Replica;
 import java.util.function.ToIntFunction;
 
 /**
@@ -47,16 +46,20 @@ final class ClientTraffic {
     }
 
     /**
-     * Passes a batch of client requests to the replica. Returns the amount of work.
+     * Begins a cycle.
      *
      * @param wasIdle whether the node was idle before this cycle; new requests then had no waiting time
      */
-    int submit(final Replica replica, final long nowNs, final boolean wasIdle) {
+    void beginCycle(final long nowNs, final boolean wasIdle) {
         if (wasIdle && !hasBacklog) {
             waitingSinceNs = nowNs;
         }
         cycleNs = nowNs;
-        return replica.submit(batchSource, nowNs);
+    }
+
+    /** Passes a batch of client requests to a replica. Returns the amount of work. */
+    int submit(final Slot slot, final long nowNs) {
+        return slot.replica().submit(batchSource, nowNs);
     }
 
     private int takeBatch(final IngressHandler requests) {

@@ -22,7 +22,7 @@ public final class DutyCycle implements Agent {
     private final AddressExchange addresses;
     private final ClientTraffic clients;
     private final DiskWork disk;
-    private final Replica replica;
+    private final Replicas replicas;
     private final BooleanSupplier isPending;
 
     private volatile @Nullable Throwable stopReason;
@@ -34,16 +34,16 @@ public final class DutyCycle implements Agent {
             final AddressExchange addresses,
             final ClientTraffic clients,
             final DiskWork disk,
-            final Replica replica) {
+            final Replicas replicas) {
         this.pace = pace;
         this.rest = rest;
         this.peers = peers;
         this.addresses = addresses;
         this.clients = clients;
         this.disk = disk;
-        this.replica = replica;
+        this.replicas = replicas;
         pace.allowSleep(rest::quietTicks, tickNs -> tick(tickNs, 0));
-        isPending = () -> disk.isPending() || clients.isPending() || replica.isPending();
+        isPending = () -> disk.isPending() || clients.isPending() || replicas.isPending();
     }
 
     @Override
@@ -68,25 +68,27 @@ public final class DutyCycle implements Agent {
 
     private int cycle() {
         // Inputs
-        int work = pace.takeInArrivals(isPending, replica.drainDueInNs()) + clients.receive();
+        int work = pace.takeInArrivals(isPending, replicas.drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
-        work += replica.takeInApplied();
-        replica.compareExceptions();
+        work += replicas.takeInApplied();
         work += peers.doWork(nowNs);
-        work += rest.endOn(clients.submit(replica, nowNs, pace.wasIdle()), nowNs);
+        clients.beginCycle(nowNs, pace.wasIdle());
+        work += rest.endOn(replicas.submit(clients, nowNs), nowNs);
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
+        // Syncs and ticks have made further replicas ready.
+        work += rest.endOn(replicas.submit(clients, nowNs), nowNs);
         rest.update(nowNs);
 
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
-        work += replica.drain(nowNs);
+        work += replicas.drain(nowNs);
         disk.startSync();
-        work += rest.endOn(replica.apply(), nowNs);
+        work += rest.endOn(replicas.apply(), nowNs);
         work += clients.answer(nowNs);
-        replica.onAnswersSent();
+        replicas.onAnswersSent();
         work += rest.endOn(disk.doWorkInline(), nowNs);
-        replica.publish();
+        replicas.endTurns(nowNs);
         disk.publish();
         return work;
     }
@@ -100,7 +102,7 @@ public final class DutyCycle implements Agent {
     }
 
     private void tick(final long nowNs, final long missedTicks) {
-        replica.tick(nowNs, missedTicks);
+        replicas.tick(nowNs, missedTicks);
         addresses.tick();
         disk.tick(nowNs);
     }
@@ -112,7 +114,7 @@ public final class DutyCycle implements Agent {
     @Override
     public void onClose() {
         rest.close();
-        replica.close();
+        replicas.forEach(Replica::close);
         clients.close();
         disk.close();
     }
@@ -136,7 +138,7 @@ public final class DutyCycle implements Agent {
      * arrives earlier.
      */
     public long beginSleep() {
-        return Math.min(pace.beginSleep(), replica.drainDueInNs());
+        return Math.min(pace.beginSleep(), replicas.drainDueInNs());
     }
 
     /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */

@@ -6,6 +6,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
 import io.balsa.client.StatusSource;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
@@ -23,6 +24,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.StageFile;
+import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
@@ -69,6 +71,7 @@ public final class Host implements AutoCloseable {
     private final IdleStrategy syncIdleStrategy;
     private final @Nullable ApplyThread applyThread;
     private final ClientPort clientPort;
+    private final Replicas replicas;
     private final Replica replica;
     private final DutyCycle dutyCycle;
     private final BlockedCalls blockedCalls;
@@ -94,6 +97,7 @@ public final class Host implements AutoCloseable {
             status = view.apply(published);
             stageTimes = StageRecorder.of(config, clock);
             arrivals = environment.arrivals();
+            replicas = new Replicas(config, clock, arrivals::wakeUp);
             applyThread = PartSettings.hasApplyThread(config, service) ? newApplyThread() : null;
 
             recovery = closing(NodeRecovery.open(environment, config));
@@ -109,8 +113,10 @@ public final class Host implements AutoCloseable {
                     PartSettings.uses(config, Feature.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
             final QueuedLog log = closing(new QueuedLog(recovery.log(), syncAgent));
             final HostServices services = newServices();
+            final Slot slot = replicas.newSlot();
+            final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, Membership.ofVoters(config.firstMembers()), slot);
             final ReplicaParts parts =
-                    new ReplicaParts(config, raftConfig, recovery, log, origin, service, published, services);
+                    new ReplicaParts(config, seat, raftConfig, recovery, log, origin, service, published, services);
             opened.push(parts.apply()::closeTimers);
             archive = closing(new NodeArchive(environment, config, recovery, origin, published, parts.stateMachine()));
             diskAgent = newDiskAgent(parts, addressFile);
@@ -120,6 +126,7 @@ public final class Host implements AutoCloseable {
             clientPort = openClientPort(parts, services, ingress);
             addresses.connect(transport, clientPort, parts.raft().status());
             replica = new Replica(parts, services, transport);
+            replicas.add(slot, replica);
             opened.push(replica::closeTurns);
             parts.apply().wakeWith(arrivals::wakeUp);
             clientPort.guardSessions(replica.sessionOwners());
@@ -161,8 +168,8 @@ public final class Host implements AutoCloseable {
         if (applyThread != null) {
             threads.add(applyThread.idleStrategy());
         }
-        final HostRest rest = new HostRest(config, clock.nanoTime(), replica.rest(), threads.toArray(ParkUntil[]::new));
-        return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replica);
+        final HostRest rest = new HostRest(config, clock.nanoTime(), replicas, threads.toArray(ParkUntil[]::new));
+        return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replicas);
     }
 
     private void openState(final StateMachine service) {
@@ -187,6 +194,8 @@ public final class Host implements AutoCloseable {
 
     private HostServices newServices() {
         return new HostServices(
+                false,
+                replicas,
                 environment.clock(),
                 environment::timeMs,
                 new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES)),

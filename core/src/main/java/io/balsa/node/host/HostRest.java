@@ -2,7 +2,6 @@ package io.balsa.node.host;
 
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.replica.ReplicaRest;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +18,7 @@ final class HostRest {
     /** Time without work until the other threads rest. It covers what they do after the last write, such as the checkpoint of the log. */
     private static final long THREADS_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final ReplicaRest replica;
+    private final Replicas replicas;
     private final ParkUntil[] threads;
     private final long mostTicks;
     /** Time without work until the duty cycle rests. It covers the reports that follow the last commit. */
@@ -28,8 +27,8 @@ final class HostRest {
     private long workedAtNs;
     private boolean areThreadsResting;
 
-    HostRest(final NodeConfig config, final long nowNs, final ReplicaRest replica, final ParkUntil... threads) {
-        this.replica = replica;
+    HostRest(final NodeConfig config, final long nowNs, final Replicas replicas, final ParkUntil... threads) {
+        this.replicas = replicas;
         this.threads = threads;
         mostTicks = LONGEST_SLEEP_NS / LeadershipNotice.tickNs(config);
         cycleAfterNs = PartSettings.electionTimeoutNs(config);
@@ -38,7 +37,7 @@ final class HostRest {
 
     /** Begins or ends the rest. Called before the cycle calls the service, so that the watch thread sees a call that blocks. */
     void update(final long nowNs) {
-        if (!replica.isSettled(nowNs)) {
+        if (!replicas.isSettled(nowNs)) {
             workedAtNs = nowNs;
         }
         restThreads(nowNs - workedAtNs >= THREADS_AFTER_NS);
@@ -55,8 +54,8 @@ final class HostRest {
 
     /** Returns through how many of the next ticks the duty cycle can sleep. */
     long quietTicks(final long nowNs) {
-        return nowNs - workedAtNs >= cycleAfterNs && replica.isSettled(nowNs)
-                ? Math.min(mostTicks, replica.quietTicks(nowNs))
+        return nowNs - workedAtNs >= cycleAfterNs && replicas.isSettled(nowNs)
+                ? Math.min(mostTicks, replicas.quietTicks(nowNs))
                 : 0;
     }
 

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a host lends to a replica. The host creates, runs and closes all of it.
  *
+ * @param hasGroups false for the host of a {@code RaftNode}
  * @param timeMs time of day of this machine, in milliseconds since 1970
  * @param replies takes the answers to clients
  * @param gatewayId identifies the requests that came through the host's client port
  * @param applyThread null if the state machine runs in the duty cycle
  */
 public record HostServices(
+        boolean hasGroups,
+        ReplicaTable replicas,
         NanoClock clock,
         LongSupplier timeMs,
         EgressRing replies,

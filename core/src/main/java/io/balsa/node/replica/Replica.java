@@ -100,8 +100,11 @@ public final class Replica {
                 new RaftStorage(nodeId, parts.recovery().state(), log, parts.origin(), parts.stamps());
         final RoleChange roleChange =
                 new RoleChange(reads, stageTimes, apply, host.replies(), parts.adminRequests(), parts.counters());
+        // With many groups, a follower syncs for the other groups anyway, so holding entries back would save nothing.
         spares = new SpareFollowers(
-                raft.status(), PartSettings.spareHoldNs(config), host.clock().nanoTime());
+                raft.status(),
+                host.hasGroups() ? 0 : PartSettings.spareHoldNs(config),
+                host.clock().nanoTime());
         output = new OutputRouter(
                 peers,
                 PartSettings.maxAppendBytes(config),
@@ -114,7 +117,8 @@ public final class Replica {
                 spares);
         parts.reports().connect(output);
         parts.states().connect(output);
-        parts.snapshots().connect(new SnapshotPublisher(peers, GROUP_ID), parts.peerOrigins(), parts::onMembership);
+        parts.snapshots()
+                .connect(new SnapshotPublisher(peers, parts.groupId()), parts.peerOrigins(), parts::onMembership);
         availability = new AvailabilityCheck(parts, host, requests, reads);
     }
 
@@ -156,6 +160,7 @@ public final class Replica {
     /** Handles the end of a sync. */
     public void onPersisted(final long sequence) {
         raft.onPersisted(sequence);
+        parts.schedule().markReady();
         stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
     }
 
@@ -164,16 +169,21 @@ public final class Replica {
         if (raft.isLeader()) {
             NodeEvents.syncStalled(parts.config().nodeId(), TimeUnit.NANOSECONDS.toMillis(forNs));
             raft.stepDown();
+            parts.schedule().markReady();
         }
     }
 
     /**
      * Handles a tick. A leader also runs the ticks that it missed. Otherwise its heartbeats would be late after a long cycle or a pause.
      * One call runs at most the ticks of one heartbeat interval.
+     *
+     * @param ticks number of ticks for the core, all due since its last input; the other parts count one
      */
-    public void tick(final long nowNs, final long missedTicks) {
+    public void tick(final long nowNs, final long ticks, final long missedTicks) {
         raft.onClock(nowNs);
-        raft.tick();
+        for (long i = 0; i < ticks; i++) {
+            raft.tick();
+        }
         final int untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
         for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
             raft.tick();

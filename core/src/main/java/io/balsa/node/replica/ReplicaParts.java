@@ -39,6 +39,7 @@ import io.balsa.statemachine.StateMachine;
  */
 public final class ReplicaParts {
     private final NodeConfig config;
+    private final GroupSeat seat;
     private final NodeRecovery recovery;
     private final QueuedLog log;
     private final LogOrigin origin;
@@ -64,6 +65,7 @@ public final class ReplicaParts {
 
     public ReplicaParts(
             final NodeConfig config,
+            final GroupSeat seat,
             final RaftConfig raftConfig,
             final NodeRecovery recovery,
             final QueuedLog log,
@@ -73,6 +75,7 @@ public final class ReplicaParts {
             final HostServices host) {
         final int nodeId = config.nodeId();
         this.config = config;
+        this.seat = seat;
         this.recovery = recovery;
         this.log = log;
         this.origin = origin;
@@ -134,15 +137,7 @@ public final class ReplicaParts {
     /** Creates the handler for the messages of other members. */
     public FrameHandler newDispatcher(final AnnouncementHandler addresses, final NetworkCounters networkCounters) {
         final PeerDispatcher dispatcher = new PeerDispatcher(
-                raft,
-                peerOrigins,
-                log,
-                snapshots.messages(),
-                reports,
-                states,
-                addresses,
-                Replica.GROUP_ID,
-                networkCounters);
+                raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, groupId(), networkCounters);
         dispatcher.compareStamps(stamps);
         dispatcher.compareExceptions(states.exceptions());
         if (config.isOn(NodeSetting.WITNESS)) {
@@ -164,6 +159,19 @@ public final class ReplicaParts {
     /** Returns the newest command version that this node can apply. */
     public int newestCommandVersion() {
         return newestCommandVersion;
+    }
+
+    public int groupId() {
+        return seat.groupId();
+    }
+
+    /** Returns the ids of the voters with which the group was created, sorted. */
+    public int[] firstMembers() {
+        return seat.firstMembers().voters();
+    }
+
+    public Schedule schedule() {
+        return seat.schedule();
     }
 
     public NodeConfig config() {

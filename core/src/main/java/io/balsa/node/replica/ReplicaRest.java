@@ -55,6 +55,11 @@ public final class ReplicaRest {
         return leadership.isSteadyUntil(nowNs + ticks * tickNs) ? ticks : 0;
     }
 
+    /** Returns through how many ticks the replica rests: 0 if it is awake, {@link Long#MAX_VALUE} until its next input. */
+    public long restTicks(final long nowNs) {
+        return 0;
+    }
+
     private boolean areAllConnected() {
         final Membership members = raft.membership();
         for (int slot = 0; slot < members.memberCount(); slot++) {

@@ -1,0 +1,124 @@
+package io.balsa.node.host;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which replicas a tick of the host visits. A resting replica costs nothing until its alarm or its next input.
+ *
+ * <p>If many replicas are awake, each tick visits only a share of them, and a visit runs several ticks at once. Leases require that a
+ * follower counts no tick that was due before its last input. So these ticks count as missed, like those of a pause.
+ *
+ * <p>Threading: the loop.
+ */
+final class TickList {
+    static final long NEVER = Long.MAX_VALUE;
+    /** Up to this number of awake replicas, each tick visits all of them. */
+    private static final int LEAST_VISITS = 128;
+    /** A leader sends heartbeats only when it is visited. With this many visits, one heartbeat may be lost without an election. */
+    private static final int VISITS_PER_ELECTION_TIMEOUT = 3;
+
+    private final ArrayDeque<Slot> awake = new ArrayDeque<>();
+    private final PriorityQueue<Slot> alarms = new PriorityQueue<>(Comparator.comparingLong(slot -> slot.alarmTick));
+    private final int longestGapTicks;
+    /** Number of ticks that the host has run. */
+    private long tick;
+    /** Like {@link #tick}, with the missed ticks. */
+    private long elapsedTicks;
+
+    private int visitsPerTick;
+    private int visitsLeft;
+
+    TickList(final int electionTicks) {
+        longestGapTicks = Math.max(1, electionTicks / VISITS_PER_ELECTION_TIMEOUT);
+    }
+
+    void onInput(final Slot slot) {
+        slot.inputTick = tick;
+    }
+
+    /** @param restTicks through how many ticks the replica rests: 0 if it is awake, {@link #NEVER} until its next input */
+    void schedule(final Slot slot, final long restTicks) {
+        if (restTicks == 0) {
+            wake(slot);
+            return;
+        }
+        slot.isAwake = false;
+        // An earlier alarm stays. It costs one needless visit, which is cheaper than a search in the heap.
+        if (restTicks < slot.alarmTick - elapsedTicks - 1) {
+            cancelAlarm(slot);
+            slot.alarmTick = elapsedTicks + restTicks + 1;
+            alarms.add(slot);
+        }
+    }
+
+    void cancelAlarm(final Slot slot) {
+        if (slot.alarmTick != NEVER) {
+            alarms.remove(slot);
+            slot.alarmTick = NEVER;
+        }
+    }
+
+    private void wake(final Slot slot) {
+        if (!slot.isAwake) {
+            slot.isAwake = true;
+            slot.visitTick = tick;
+        }
+        if (!slot.isQueued) {
+            slot.isQueued = true;
+            awake.add(slot);
+        }
+    }
+
+    /** Begins a tick of the host. The caller then visits each slot of {@link #nextDue}. */
+    void beginTick(final long missedTicks) {
+        elapsedTicks += 1 + missedTicks;
+        while (!alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks) {
+            final Slot slot = alarms.remove();
+            slot.alarmTick = NEVER;
+            wake(slot);
+        }
+        tick++;
+        // The share falls only slowly. Otherwise the end of the queue would wait longer while the replicas before it
+        // begin to rest.
+        visitsPerTick = Math.max(awake.size() / longestGapTicks + 1, visitsPerTick - 1 - visitsPerTick / LEAST_VISITS);
+        // A late tick makes up for the missed visits, because the followers on other hosts have kept counting.
+        visitsLeft = (int) Math.min(awake.size(), Math.max(LEAST_VISITS, visitsPerTick) * (1 + missedTicks));
+    }
+
+    @Nullable
+    Slot nextDue() {
+        while (visitsLeft > 0) {
+            visitsLeft--;
+            final Slot slot = awake.remove();
+            slot.isQueued = slot.isAwake && slot.isRunning();
+            if (slot.isQueued) {
+                awake.add(slot);
+                return slot;
+            }
+        }
+        return null;
+    }
+
+    /** Runs the ticks that have passed since the last visit. */
+    void visit(final Slot slot, final long nowNs, final long missedTicks) {
+        final long passed = tick - slot.visitTick;
+        final long counted = Math.max(1, Math.min(longestGapTicks, Math.min(passed, tick - slot.inputTick)));
+        slot.visitTick = tick;
+        slot.replica().tick(nowNs, counted, passed - counted + missedTicks);
+    }
+
+    int awakeCount() {
+        return awake.size();
+    }
+
+    /** Returns how many of the next ticks visit no replica. */
+    long quietTicks() {
+        if (!awake.isEmpty()) {
+            return 0;
+        }
+        return alarms.isEmpty() ? NEVER : alarms.element().alarmTick - elapsedTicks - 1;
+    }
+}
