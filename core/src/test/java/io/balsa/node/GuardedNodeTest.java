@@ -58,7 +58,7 @@ final class GuardedNodeTest {
         cluster.command(1, session, 24, KvLogins.asThisProcess(PUT));
 
         assertThat(cluster.node(1).status().lastIndex()).isEqualTo(lastIndex);
-        final LogCursor entry = cluster.node(1).parts().recovery().log().newAppenderCursor();
+        final LogCursor entry = cluster.node(1).parts().recovery().log().newCursor();
         entry.seek(lastIndex);
         assertThat(entry.next(lastIndex)).isTrue();
         assertThat(entry.payloadLength()).isLessThan(64);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
+import io.balsa.log.directory.NodeStorage;
+import io.balsa.node.host.HostFiles;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.testing.Thorough;
@@ -37,18 +39,20 @@ class NodeRecoveryTest {
     @CsvSource({"0, 4, 1, 4", "0, 4, 2, 0", "0, 9, 1, 0", "9, 4, 1, 0", "0, 4, 0, 4", "0, 9, 0, 5", "9, 9, 0, 0"})
     void shouldUseTheCommitIndexOnlyIfTheLogContainsTheEntry(
             final long lostIndex, final long notedIndex, final long notedTerm, final long committedIndex) {
-        try (NodeRecovery first = NodeRecovery.open(environment, config)) {
+        try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
+            final NodeRecovery first = NodeRecovery.open(disk, config, storage);
             for (int index = 1; index <= ENTRIES; index++) {
-                first.log().append(index, 1, EntryType.NO_OP, EMPTY, 0, 0);
+                storage.files().append(index, 1, EntryType.NO_OP, EMPTY, 0, 0);
             }
-            first.log().force();
+            storage.files().force();
             first.state().writeMembership(notedIndex, notedTerm);
             if (lostIndex > 0) {
                 first.state().writeLoss(lostIndex);
             }
         }
 
-        try (NodeRecovery recovery = NodeRecovery.open(environment, config)) {
+        try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
+            final NodeRecovery recovery = NodeRecovery.open(disk, config, storage);
             assertThat(recovery.recoveredState().commitIndex()).isEqualTo(committedIndex);
         }
     }
@@ -62,11 +66,12 @@ class NodeRecoveryTest {
     void shouldInstallAReceivedSnapshotWhenTheDiskIsFull(final long snapshotIndex) throws IOException {
         final NodeConfig small = config(config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10));
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[1_000]);
-        try (NodeRecovery first = NodeRecovery.open(environment, small)) {
+        try (NodeStorage storage = HostFiles.openNode(environment, small, () -> {})) {
+            final NodeRecovery first = NodeRecovery.open(disk, small, storage);
             for (int index = 1; index <= 400; index++) {
-                first.log().append(index, 1, EntryType.COMMAND, payload, 0, payload.capacity());
+                storage.files().append(index, 1, EntryType.COMMAND, payload, 0, payload.capacity());
             }
-            first.log().force();
+            storage.files().force();
             try (SnapshotWriter writer = SnapshotWriter.create(
                     first.snapshots(), first.snapshots().nextHead(snapshotIndex, 2, Membership.ofVoters(1)))) {
                 writer.publish();
@@ -74,7 +79,8 @@ class NodeRecoveryTest {
         }
         disk.leaveRoom(0);
 
-        try (NodeRecovery recovery = NodeRecovery.open(environment, small)) {
+        try (NodeStorage storage = HostFiles.openNode(environment, small, () -> {})) {
+            final NodeRecovery recovery = NodeRecovery.open(disk, small, storage);
             assertThat(recovery.log().lastIndex()).isEqualTo(snapshotIndex);
             assertThat(recovery.recoveredState().commitIndex()).isEqualTo(snapshotIndex);
         }

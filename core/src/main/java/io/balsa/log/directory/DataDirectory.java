@@ -175,7 +175,7 @@ public final class DataDirectory implements AutoCloseable {
      * @param random provides the number for a new origin; if it returns 0, this node creates no origin and leaves that to a later leader
      */
     public LogOrigin openOrigin(final SegmentedLog log, final LongSupplier random) {
-        return new LogOrigin(log, state().readOrigin(), random, state()::writeOrigin);
+        return new LogOrigin(log, log.recoveredEntries(), state(), random);
     }
 
     /**

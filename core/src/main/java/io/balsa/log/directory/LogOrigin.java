@@ -6,14 +6,15 @@ import io.balsa.codec.TermStart;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
-import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.LogStore;
+import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.log.state.ReplicaState;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogOrigin {
     private final LongSupplier random;
-    private final Consumer<OriginMark> keeper;
+    private final ReplicaState state;
 
     private Runnable beforeOtherLog = () -> {};
     private Executor writer = Runnable::run;
@@ -65,22 +66,13 @@ public final class LogOrigin {
     private Runnable onChange = () -> {};
     private volatile long committedNumber;
 
-    /**
-     * Finds the origin of a recovered log.
-     *
-     * @param mark the content of the file that stores the origin outside the log
-     * @param keeper makes a committed origin durable
-     */
-    LogOrigin(
-            final SegmentedLog log,
-            final OriginMark mark,
-            final LongSupplier random,
-            final Consumer<OriginMark> keeper) {
+    /** Finds the origin of a recovered log. */
+    LogOrigin(final LogStore log, final RecoveredEntries entries, final ReplicaState state, final LongSupplier random) {
         this.random = random;
-        this.keeper = keeper;
-        this.mark = mark;
+        this.state = state;
+        mark = state.readOrigin();
         final Origin kept = mark.origin();
-        final Origin found = firstIn(log);
+        final Origin found = firstIn(log, entries);
         // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin was
         // stored for a snapshot transfer, the log never had that entry, so a power cut cannot have removed it.
         final boolean mayBeGone =
@@ -94,11 +86,10 @@ public final class LogOrigin {
         unseenIndex = !kept.isKnown() && kept.index() >= log.baseIndex() ? 0 : log.baseIndex();
     }
 
-    private static Origin firstIn(final SegmentedLog log) {
+    private static Origin firstIn(final LogStore log, final RecoveredEntries entries) {
         final LogRange range = new LogRange();
         // Skip indexes that are no longer in the log: a snapshot may have replaced the log after recovery.
-        return log.recoveredEntries()
-                .noOpIndexes()
+        return entries.noOpIndexes()
                 .filter(index -> index > log.baseIndex() && index <= log.lastIndex())
                 .mapToObj(index -> {
                     log.map(index, 1, 1, range);
@@ -134,7 +125,7 @@ public final class LogOrigin {
 
     /** Returns whether a write of the origin's file has not ended yet. Any thread. */
     public boolean isWriting() {
-        return writingCount.get() != 0;
+        return writingCount.get() != 0 || state.isOriginPending();
     }
 
     /** Returns why the last write of the origin's file failed, or null if it succeeded. Check {@link #isWriting} first. Any thread. */
@@ -304,7 +295,7 @@ public final class LogOrigin {
     private void write(final OriginMark newMark, final boolean isOtherLog) {
         mayNameOtherLog |= isOtherLog;
         try {
-            keeper.accept(newMark);
+            state.writeOrigin(newMark);
             mayNameOtherLog = false;
             failure = null;
         } catch (final StorageException e) {

@@ -1,6 +1,8 @@
 package io.balsa.log.directory;
 
 import io.balsa.disk.StorageException;
+import io.balsa.log.LogStore;
+import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.segment.SegmentedLog;
 import java.nio.file.Path;
 
@@ -36,12 +38,8 @@ public record NewestSnapshot(long index, long term) {
      * @throws StorageException if entries are missing between the snapshot and the log
      */
     public void join(final SegmentedLog log, final Path dataDirectory) {
-        if (!reaches(log.baseIndex())) {
-            throw new StorageException("gap between the snapshot and the log: directory=" + dataDirectory
-                    + ", log begins after=" + log.baseIndex() + ", newest snapshot ends at=" + index
-                    + "; a snapshot is missing. Restore that snapshot, or replace this node");
-        }
-        if (isIn(log)) {
+        requireReaches(log, dataDirectory);
+        if (isIn(log, log.baseTerm(), log.recoveredEntries())) {
             return;
         }
         if (!log.canReset()) {
@@ -56,11 +54,22 @@ public record NewestSnapshot(long index, long term) {
         }
     }
 
+    /** Throws a {@link StorageException} if entries are missing between the snapshot and a log. */
+    public void requireReaches(final LogStore log, final Path dataDirectory) {
+        if (!reaches(log.baseIndex())) {
+            throw new StorageException("gap between the snapshot and the log: directory=" + dataDirectory
+                    + ", log begins after=" + log.baseIndex() + ", newest snapshot ends at=" + index
+                    + "; a snapshot is missing. Restore that snapshot, or replace this node");
+        }
+    }
+
     /** Returns whether a log that was just opened has an entry with the index and term of the snapshot. */
-    public boolean isIn(final SegmentedLog log) {
-        return index == log.baseIndex()
-                ? term == log.baseTerm()
-                : index <= log.lastIndex() && term == log.recoveredEntries().termAt(index);
+    public boolean isIn(final ReplicaStorage storage) {
+        return isIn(storage.log(), storage.log().baseTerm(), storage.recoveredEntries());
+    }
+
+    private boolean isIn(final LogStore log, final long baseTerm, final RecoveredEntries entries) {
+        return index == log.baseIndex() ? term == baseTerm : index <= log.lastIndex() && term == entries.termAt(index);
     }
 
     /**

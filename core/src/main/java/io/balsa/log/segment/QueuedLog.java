@@ -1,10 +1,13 @@
 package io.balsa.log.segment;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
-import io.balsa.log.LogStore;
+import io.balsa.log.LogUsage;
+import io.balsa.log.ReplicaLog;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
@@ -23,7 +26,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Threading: the appender. Errors: {@link LogSyncAgent#failure} reports a failed step. No later step runs.
  */
-public final class QueuedLog implements LogStore {
+public final class QueuedLog implements ReplicaLog {
     /**
      * Limit for the waiting frames: what a leader has in flight with the default settings. A follower drops further entries, and its
      * leader must send them again. A single batch may be longer.
@@ -63,13 +66,13 @@ public final class QueuedLog implements LogStore {
         writeHeader = log::flush;
     }
 
-    /** Runs a write on the sync thread: after all earlier steps, and before any later entry reaches a file. */
+    @Override
     public void inOrder(final Runnable write) {
         fallBehind();
         steps.add(() -> write);
     }
 
-    /** Requests a sync of all entries and steps so far; see {@link LogSyncAgent#request}. */
+    @Override
     public void requestSync(final long sequence) {
         if (isBehind) {
             waitingSequence = sequence;
@@ -78,7 +81,7 @@ public final class QueuedLog implements LogStore {
         }
     }
 
-    /** Returns whether a step is unfinished, or entries wait. */
+    @Override
     public boolean isBehind() {
         return isBehind;
     }
@@ -183,12 +186,12 @@ public final class QueuedLog implements LogStore {
         waiting.keepFirst((int) (fromIndex - firstWaitingIndex));
     }
 
-    /** Returns whether no step and no sync is unfinished. */
+    @Override
     public boolean isIdle() {
         return !isBehind && !sync.isRequested();
     }
 
-    /** Returns false if the disk is known to have no room for {@link #tryReset}. */
+    @Override
     public boolean canReset() {
         return !log.isSpareRefused();
     }
@@ -199,6 +202,7 @@ public final class QueuedLog implements LogStore {
      *
      * @return false if nothing was changed, because the log is not idle or has no next file yet. Try again after the next sync
      */
+    @Override
     public boolean tryReset(final long index, final long term) {
         if (!isIdle()) {
             return false;
@@ -276,7 +280,47 @@ public final class QueuedLog implements LogStore {
         return log.maxPayloadLength();
     }
 
-    /** Returns the log on disk, for its cursors and for questions about its files. */
+    @Override
+    public void writeMark(final Runnable write) {
+        inOrder(write);
+    }
+
+    @Override
+    public long baseTerm() {
+        return log.baseTerm();
+    }
+
+    @Override
+    public LogCursor newCursor() {
+        return log.newAppenderCursor();
+    }
+
+    @Override
+    public long firstIndexWithin(final long bytes, final long untilIndex) {
+        return log.firstIndexWithin(bytes, untilIndex);
+    }
+
+    @Override
+    public long bytesUntil(final long index) {
+        return log.bytesUntil(index);
+    }
+
+    @Override
+    public void limitNewFiles(final LongSupplier mostBytes) {
+        log.limitNewFiles(mostBytes);
+    }
+
+    @Override
+    public void reuseFiles(final boolean reuse) {
+        log.reuseFiles(reuse);
+    }
+
+    @Override
+    public LogUsage usage() {
+        return log.usage();
+    }
+
+    /** Returns the log on disk. */
     public SegmentedLog files() {
         return log;
     }

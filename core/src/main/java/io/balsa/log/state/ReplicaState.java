@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  * What a replica stores beside its log and its snapshots: term and vote, three marks, and the log indexes of its peers.
  *
  * <p>Threading: {@link #force} and the methods named {@code read...} and {@code write...} wait for the disk, so the duty cycle calls only
- * the others. Each value has one writing thread. Errors: {@link StorageException}.
+ * the others. A shared log instead makes each write durable with its next sync. Each value has one writing thread.
+ * Errors: {@link StorageException}.
  */
 public interface ReplicaState {
     /** Returns the newest stored term, at least 0. */
@@ -48,6 +49,11 @@ public interface ReplicaState {
 
     /** Durably stores the origin. After a failure, the old or the new mark is stored. */
     void writeOrigin(OriginMark mark);
+
+    /** Returns whether {@link #writeOrigin} has returned, but a shared log has not synced the mark yet. Any thread. */
+    default boolean isOriginPending() {
+        return false;
+    }
 
     /** Reads the highest index that each other member has reported, by node id. Damaged records are left out and reported. */
     Map<Integer, Long> readPeers(Consumer<Path> onDamage);

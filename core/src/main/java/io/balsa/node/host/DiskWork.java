@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.disk.StorageException;
+import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -21,11 +22,12 @@ final class DiskWork {
     private final int nodeId;
     private final NanoClock clock;
     private final Replica replica;
+    private final LoopStorage storage;
+    private final LoopStorage.Listener listener;
     private final LogSyncAgent sync;
     private final Agent otherWork;
     private final long syncStallNs;
     private final boolean worksInline;
-    private long persistedSequence;
     private long slowSyncNs;
 
     /** @param otherWork all disk work except syncs */
@@ -33,12 +35,14 @@ final class DiskWork {
             final NodeConfig config,
             final NanoClock clock,
             final Replica replica,
-            final LogSyncAgent sync,
+            final LoopStorage storage,
             final Agent otherWork) {
         nodeId = config.nodeId();
         this.clock = clock;
         this.replica = replica;
-        this.sync = sync;
+        this.storage = storage;
+        listener = (groupId, sequence) -> replica.onPersisted(sequence);
+        sync = storage.sync();
         this.otherWork = otherWork;
         syncStallNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS));
         worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
@@ -46,7 +50,7 @@ final class DiskWork {
 
     /** Returns whether there is a completed sync that the core does not know of yet. */
     boolean isPending() {
-        return sync.completedSequence() != persistedSequence;
+        return storage.isPending();
     }
 
     /** Reports completed syncs to the core. */
@@ -55,14 +59,8 @@ final class DiskWork {
         if (failure != null) {
             throw new SyncFailedException(failure);
         }
-        final long completed = sync.completedSequence();
-        if (completed == persistedSequence) {
-            return 0;
-        }
-        persistedSequence = completed;
         noteSlowSyncs();
-        replica.onPersisted(completed);
-        return 1;
+        return storage.poll(listener);
     }
 
     private void noteSlowSyncs() {
@@ -74,15 +72,18 @@ final class DiskWork {
     }
 
     /** Starts the requested sync. The sync runs on this thread if waking the sync thread would take longer than the sync itself. */
-    void startSync() {
+    int startSync() {
+        final int work = storage.flush();
         if (sync.isShort()) {
             sync.doWork();
         } else {
             sync.wake();
         }
+        return work;
     }
 
     void tick(final long nowNs) {
+        storage.tick(nowNs);
         final long syncStartNs = sync.syncStartNs();
         if (syncStartNs != 0) {
             checkSyncTime(nowNs - syncStartNs);

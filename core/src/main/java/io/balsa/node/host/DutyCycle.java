@@ -83,7 +83,7 @@ public final class DutyCycle implements Agent {
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
         work += replicas.drain(nowNs);
-        disk.startSync();
+        work += disk.startSync();
         work += rest.endOn(replicas.apply(), nowNs);
         work += clients.answer(nowNs);
         replicas.onAnswersSent();

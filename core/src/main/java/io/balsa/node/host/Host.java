@@ -8,9 +8,9 @@ import io.balsa.client.StatusSource;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentAgent;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.Feature;
@@ -24,6 +24,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.StageFile;
+import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.NodeRecovery;
@@ -100,25 +101,26 @@ public final class Host implements AutoCloseable {
             replicas = new Replicas(config, clock, arrivals::wakeUp);
             applyThread = PartSettings.hasApplyThread(config, service) ? newApplyThread() : null;
 
-            recovery = closing(NodeRecovery.open(environment, config));
+            final NodeStorage storage = closing(HostFiles.openNode(environment, config, this::onSynced));
+            recovery = NodeRecovery.open(environment.disk(), config, storage);
+            NodeEvents.recovered(config, storage.state().term(), storage.log().firstIndex(), storage.log().lastIndex());
             openState(service);
             final AddressFile addressFile = new AddressFile(config, environment.disk(), clock, recovery.identity());
             addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
-            segmentAgent = new SegmentAgent(recovery.log(), clock);
-            syncAgent = new LogSyncAgent(recovery.log(), recovery.state(), config.syncPolicy(), clock, this::onSynced);
+            segmentAgent = new SegmentAgent(storage.files(), clock);
+            syncAgent = storage.sync();
             syncIdleStrategy = spinningBefore(syncAgent.idleStrategy());
 
             final RaftConfig raftConfig = PartSettings.raftConfig(config, environment);
             final LogOrigin origin = recovery.openOrigin(
                     PartSettings.uses(config, Feature.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
-            final QueuedLog log = closing(new QueuedLog(recovery.log(), syncAgent));
             final HostServices services = newServices();
             final Slot slot = replicas.newSlot();
             final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, Membership.ofVoters(config.firstMembers()), slot);
             final ReplicaParts parts =
-                    new ReplicaParts(config, seat, raftConfig, recovery, log, origin, service, published, services);
+                    new ReplicaParts(config, seat, raftConfig, recovery, origin, service, published, services);
             opened.push(parts.apply()::closeTimers);
-            archive = closing(new NodeArchive(environment, config, recovery, origin, published, parts.stateMachine()));
+            archive = closing(new NodeArchive(environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
             diskAgent = newDiskAgent(parts, addressFile);
 
             final Transport transport = openTransport(parts);
@@ -134,7 +136,7 @@ public final class Host implements AutoCloseable {
 
             final ClientTraffic clients =
                     new ClientTraffic(clientPort, ingress, config.getInt(NodeSetting.INGRESS_BATCH));
-            final DiskWork disk = new DiskWork(config, clock, replica, syncAgent, diskAgent);
+            final DiskWork disk = new DiskWork(config, clock, replica, storage, diskAgent);
             blockedCalls = new BlockedCalls(
                     config.nodeId(),
                     clock,

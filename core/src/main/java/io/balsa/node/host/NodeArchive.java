@@ -7,6 +7,7 @@ import io.balsa.archive.Archiver;
 import io.balsa.disk.DiskFile;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.CommittedFrames;
+import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -53,6 +54,7 @@ public final class NodeArchive implements Agent, AutoCloseable {
             final Environment environment,
             final NodeConfig config,
             final NodeRecovery recovery,
+            final SegmentedLog files,
             final LogOrigin origin,
             final PublishedStatus status,
             final StateMachine stateMachine) {
@@ -75,7 +77,7 @@ public final class NodeArchive implements Agent, AutoCloseable {
                 recovery.snapshots(),
                 stateMachine.getClass().getName(),
                 gapCount);
-        final CommittedFrames log = new CommittedFrames(environment.disk(), recovery.log());
+        final CommittedFrames log = new CommittedFrames(environment.disk(), files);
         final Archiver archiver = new Archiver(environment.disk(), settings, log, source, environment.clock());
         running =
                 new Running(settings.directory(), archiver, new Thread(() -> run(archiver), "balsa-archive-" + nodeId));

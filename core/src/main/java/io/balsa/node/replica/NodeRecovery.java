@@ -10,15 +10,12 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogCursor;
-import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.directory.NewestSnapshot;
-import io.balsa.log.format.LogConfig;
-import io.balsa.log.segment.CutTail;
-import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.ReplicaState;
-import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
@@ -30,89 +27,58 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the data directory at the start of a node: identity, hard state, newest snapshot, log and the terms of the log.
+ * Reads the storage at the start of a replica: identity, hard state, newest snapshot, log and the terms of the log.
  *
  * <p>All data is checked before it is used. If a check fails, the node does not start, and the message says what to do. Threading: one
- * thread at a time. The owner must close this object.
+ * thread at a time.
  */
-public final class NodeRecovery implements AutoCloseable {
+public final class NodeRecovery {
     private final NodeConfig config;
-    private final DataDirectory directory;
+    private final ReplicaStorage storage;
     private final SnapshotStore snapshots;
     private final @Nullable SnapshotFile snapshot;
-    private final SegmentedLog log;
+    private final ReplicaLog log;
     private @Nullable DiskState diskState;
     /** Index at which the node starts: that of the snapshot, or of the state on disk. */
     private long appliedIndex;
 
     private Membership membership;
 
-    private NodeRecovery(
-            final NodeConfig config,
-            final DataDirectory directory,
-            final SnapshotStore snapshots,
-            final SegmentedLog log) {
+    private NodeRecovery(final NodeConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
         this.config = config;
-        this.directory = directory;
+        this.storage = storage;
         this.snapshots = snapshots;
-        this.log = log;
+        log = storage.log();
         snapshot = snapshots.latest();
         appliedIndex = snapshots.newestIndex();
         membership = snapshot == null
-                ? Membership.ofVoters(config.firstMembers())
+                ? Membership.ofVoters(storage.firstMembers())
                 : snapshot.head().membership();
     }
 
-    /** Locks and reads the data directory. Creates it if it does not exist. */
-    public static NodeRecovery open(final Environment environment, final NodeConfig config) {
-        final Disk disk = environment.disk();
-        final DataDirectory directory = DataDirectory.open(
+    /** Finds the newest snapshot of a replica, and makes its log continue from there. */
+    public static NodeRecovery open(final Disk disk, final NodeConfig config, final ReplicaStorage storage) {
+        final SnapshotStore snapshots = SnapshotStore.open(
                 disk,
-                config.dataDirectory(),
-                config.clusterId(),
-                config.nodeId(),
-                environment.nextRandom(),
-                new LogConfig(
-                        config.getInt(NodeSetting.SEGMENT_BYTES),
-                        config.getInt(NodeSetting.APPEND_BUFFER_BYTES),
-                        config.getInt(NodeSetting.MAPPED_SEGMENTS)),
-                config.firstMembers());
-        SegmentedLog log = null;
-        try {
-            directory.useAsWitness(config.isOn(NodeSetting.WITNESS));
-            final ReplicaState state = directory.state();
-            if (directory.isShared()) {
-                NodeEvents.directoryShared(config.nodeId(), directory.path());
-            }
-            log = directory.openLog();
-            final CutTail cutTail = log.recoveredEntries().cutTail();
-            if (cutTail != null) {
-                NodeEvents.tailCut(config.nodeId(), cutTail);
-            }
-            final SnapshotStore snapshots = SnapshotStore.open(
-                    disk,
-                    config.dataDirectory(),
-                    directory.identity(),
-                    new SnapshotConfig(
-                            config.getInt(NodeSetting.SNAPSHOT_CHUNK_BYTES),
-                            config.getInt(NodeSetting.SNAPSHOT_RETAINED),
-                            config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
-                    log.baseIndex());
-            snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
-            // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
-            discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
-            final NodeRecovery recovery = new NodeRecovery(config, directory, snapshots, log);
-            newestOf(snapshots).join(log, directory.path());
-            NodeEvents.recovered(config, state.term(), log.firstIndex(), log.lastIndex());
-            return recovery;
-        } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(log, directory);
-            throw e;
-        }
+                storage.directory(),
+                storage.identity(),
+                new SnapshotConfig(
+                        config.getInt(NodeSetting.SNAPSHOT_CHUNK_BYTES),
+                        config.getInt(NodeSetting.SNAPSHOT_RETAINED),
+                        config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
+                storage.log().baseIndex());
+        snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
+        // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
+        discardIfOfOtherLog(snapshots, storage, storage.openOrigin(Origin.NONE::number));
+        storage.continueFrom(newestOf(snapshots));
+        return new NodeRecovery(config, storage, snapshots);
+    }
+
+    public ReplicaStorage storage() {
+        return storage;
     }
 
     /**
@@ -120,14 +86,14 @@ public final class NodeRecovery implements AutoCloseable {
      * directories with the same ids.
      */
     public StorageIdentity identity() {
-        return directory.identity();
+        return storage.identity();
     }
 
     public ReplicaState state() {
-        return directory.state();
+        return storage.state();
     }
 
-    public SegmentedLog log() {
+    public ReplicaLog log() {
         return log;
     }
 
@@ -137,7 +103,7 @@ public final class NodeRecovery implements AutoCloseable {
      * @param random returns the number for a new origin, or 0 if this node must not create an origin
      */
     public LogOrigin openOrigin(final LongSupplier random) {
-        return directory.openOrigin(log, random);
+        return storage.openOrigin(random);
     }
 
     public SnapshotStore snapshots() {
@@ -146,7 +112,7 @@ public final class NodeRecovery implements AutoCloseable {
 
     /** Opens a state on disk, and moves the start of the node to its index. The entries up to there were applied, so they are committed. */
     public void openState(final DiskStateMachine machine, final Disk disk) {
-        diskState = new DiskState(machine, disk, directory.path(), identity(), snapshots::newestIndex);
+        diskState = new DiskState(machine, disk, storage.directory(), identity(), snapshots::newestIndex);
         final LogCursor cursor = log.newCursor();
         final long stateIndex = diskState.recover(cursor, log.lastIndex());
         forEachMembershipEntry(index -> {
@@ -180,7 +146,7 @@ public final class NodeRecovery implements AutoCloseable {
     /** Gives the consumer the indexes of the membership entries that the node must still apply, in order. */
     void forEachMembershipEntry(final LongConsumer consumer) {
         if (holdsRecoveredEntries()) {
-            log.recoveredEntries().forEachMembershipEntry(index -> {
+            storage.recoveredEntries().forEachMembershipEntry(index -> {
                 if (index > appliedIndex) {
                     consumer.accept(index);
                 }
@@ -212,10 +178,10 @@ public final class NodeRecovery implements AutoCloseable {
 
     /** Discards a received snapshot that matches the log by index and term, but belongs to a log with another origin (random id). */
     private static void discardIfOfOtherLog(
-            final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
+            final SnapshotStore snapshots, final ReplicaStorage storage, final LogOrigin origin) {
         final NewestSnapshot newest = newestOf(snapshots);
         final OriginReport own = PeerOrigins.reportOf(origin);
-        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(log)) {
+        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(storage)) {
             snapshots.hideAfter(origin.get().index() - 1);
             snapshots.deleteHidden();
         }
@@ -240,15 +206,10 @@ public final class NodeRecovery implements AutoCloseable {
         final TermTable terms = new TermTable(log.baseIndex(), log.baseTerm());
         final TermRunCollector collector = new TermRunCollector(terms);
         if (holdsRecoveredEntries()) {
-            log.recoveredEntries().forEachTermRun(collector::onTermRun);
+            storage.recoveredEntries().forEachTermRun(collector::onTermRun);
             collector.end(log.lastIndex());
         }
         return terms;
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.closeAll(log, directory);
     }
 
     /** Fills a term table from runs (ranges of entries with the same term). Each run ends where the next one starts. */

@@ -4,8 +4,8 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
 import io.balsa.log.LogStore;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.TermStamps;
@@ -23,7 +23,7 @@ final class RaftStorage {
     private final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
     private final int nodeId;
     private final ReplicaState state;
-    private final QueuedLog log;
+    private final ReplicaLog log;
     private final LogOrigin origin;
     private final TermStamps stamps;
 
@@ -33,7 +33,7 @@ final class RaftStorage {
     RaftStorage(
             final int nodeId,
             final ReplicaState state,
-            final QueuedLog log,
+            final ReplicaLog log,
             final LogOrigin origin,
             final TermStamps stamps) {
         this.nodeId = nodeId;
@@ -95,7 +95,7 @@ final class RaftStorage {
         }
         final long marked = index == 0 ? 0 : Math.max(lostIndex, index);
         lostIndex = marked;
-        log.inOrder(() -> state.writeLoss(marked));
+        log.writeMark(() -> state.writeLoss(marked));
         log.requestSync(sequence);
     }
 
@@ -104,7 +104,7 @@ final class RaftStorage {
         if (index <= state.membershipIndex()) {
             return false;
         }
-        log.inOrder(() -> state.writeMembership(index, term));
+        log.writeMark(() -> state.writeMembership(index, term));
         log.requestSync(sequence);
         return true;
     }

@@ -6,7 +6,7 @@ import io.balsa.apply.ApplyTurns;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
 import io.balsa.consensus.Raft;
-import io.balsa.log.segment.QueuedLog;
+import io.balsa.log.ReplicaLog;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import io.balsa.node.CommandStage;
@@ -50,7 +50,6 @@ public final class Replica {
     private final Raft raft;
     private final ApplyAgent apply;
     private final StageRecorder stageTimes;
-    private final QueuedLog log;
     private final CommandVersions versions;
     private final SessionOwners sessionOwners;
     private final ChangeRequests changes;
@@ -72,7 +71,7 @@ public final class Replica {
     public Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
         final NodeConfig config = parts.config();
         final int nodeId = config.nodeId();
-        log = parts.log();
+        final ReplicaLog log = parts.log();
         final Features features = parts.features();
         this.parts = parts;
         raft = parts.raft();
@@ -124,8 +123,7 @@ public final class Replica {
 
     /** Returns whether another thread has work for this replica. */
     public boolean isPending() {
-        return log.isPending()
-                || (turns != null && turns.isPending())
+        return (turns != null && turns.isPending())
                 || apply.hasLateAnswers()
                 || parts.adminRequests().isPending()
                 || parts.snapshots().isPending();
@@ -213,7 +211,7 @@ public final class Replica {
     public int drain(final long nowNs) {
         leadership.update(nowNs);
         spares.beforeDrain(nowNs);
-        return (raft.drain(output) ? 1 : 0) + spares.afterDrain() + log.doWork();
+        return (raft.drain(output) ? 1 : 0) + spares.afterDrain();
     }
 
     /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */

@@ -6,8 +6,8 @@ import io.balsa.apply.SessionTable;
 import io.balsa.apply.WitnessMachine;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeConfig;
@@ -41,7 +41,7 @@ public final class ReplicaParts {
     private final NodeConfig config;
     private final GroupSeat seat;
     private final NodeRecovery recovery;
-    private final QueuedLog log;
+    private final ReplicaLog log;
     private final LogOrigin origin;
     private final PublishedStatus status;
     private final StateMachine stateMachine;
@@ -68,7 +68,6 @@ public final class ReplicaParts {
             final GroupSeat seat,
             final RaftConfig raftConfig,
             final NodeRecovery recovery,
-            final QueuedLog log,
             final LogOrigin origin,
             final StateMachine service,
             final PublishedStatus status,
@@ -77,7 +76,7 @@ public final class ReplicaParts {
         this.config = config;
         this.seat = seat;
         this.recovery = recovery;
-        this.log = log;
+        log = recovery.log();
         this.origin = origin;
         this.status = status;
         stateMachine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
@@ -88,7 +87,7 @@ public final class ReplicaParts {
         raft = new Raft(raftConfig, recovery.recoveredState());
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
-        origin.writeWith(log::inOrder);
+        origin.writeWith(log::writeMark);
         peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin);
         stamps = new TermStamps(raft, log);
 
@@ -123,7 +122,7 @@ public final class ReplicaParts {
 
     private ApplyAgent applyAgent(final HostServices host) {
         return new ApplyAgent(
-                recovery.log().newAppenderCursor(),
+                log.newCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
                 new MembershipApplier(config.nodeId(), raft, adminRequests, this::onMembership),
@@ -182,7 +181,7 @@ public final class ReplicaParts {
         return recovery;
     }
 
-    public QueuedLog log() {
+    public ReplicaLog log() {
         return log;
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.consensus.Raft;
-import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  */
 final class CatchUps {
     private final Raft raft;
-    private final SegmentedLog log;
+    private final ReplicaLog log;
     private final SnapshotStore store;
     private final LongSupplier mostBytes;
     /** Index of the snapshot that each such member was last offered. */
@@ -28,7 +28,7 @@ final class CatchUps {
     /** @param mostBytes returns the maximum length of the kept entries */
     CatchUps(final LocalReplica replica, final LongSupplier mostBytes) {
         raft = replica.raft();
-        log = replica.log().files();
+        log = replica.log();
         store = replica.store();
         this.mostBytes = mostBytes;
     }

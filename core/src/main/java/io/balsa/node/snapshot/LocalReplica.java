@@ -2,8 +2,8 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.snapshot.SnapshotStore;
 
 /**
@@ -16,4 +16,4 @@ import io.balsa.snapshot.SnapshotStore;
  * @param store contains the snapshot files
  * @param apply owns the state
  */
-public record LocalReplica(Raft raft, QueuedLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}
+public record LocalReplica(Raft raft, ReplicaLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}

@@ -9,8 +9,8 @@ import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.snapshot.CheckpointScan;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
@@ -83,7 +83,7 @@ final class SnapshotKeeper {
 
     private final int nodeId;
     private final Raft raft;
-    private final QueuedLog log;
+    private final ReplicaLog log;
     private final LogOrigin origin;
     private final SnapshotStore store;
     private final ApplyAgent apply;
@@ -214,7 +214,7 @@ final class SnapshotKeeper {
     private void clearLog() {
         // If the log is full, keep an old file for its next segment. If that file were deleted, another program might
         // take its space.
-        log.files().reuseFiles(isFull());
+        log.reuseFiles(isFull());
         compact();
         if (older.isBusy() || --clearTicks > 0) {
             return;
@@ -229,7 +229,7 @@ final class SnapshotKeeper {
     private void endClearing() {
         clearTicks = 0;
         isSnapshotOwed = false;
-        log.files().reuseFiles(true);
+        log.reuseFiles(true);
     }
 
     private void shortenLog() {
@@ -272,7 +272,7 @@ final class SnapshotKeeper {
         final long appliedIndex = apply.appliedIndex();
         if (appliedIndex >= nextLookIndex) {
             nextLookIndex = appliedIndex + LOOK_ENTRIES;
-            if (log.files().firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1
+            if (log.firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1
                     || (state != null
                             && state.recordBytes() > Math.min(mostLogBytes / RECORDS_SHARE, space.logBytes()))) {
                 nextIndex = Math.min(nextIndex, appliedIndex);
@@ -352,7 +352,7 @@ final class SnapshotKeeper {
         final long tailBytes = Math.min(mostLogBytes, space.logBytes());
         final long firstToKeep = isFull || clearTicks > 0
                 ? firstNeeded
-                : Math.max(firstNeeded - tailEntries, log.files().firstIndexWithin(tailBytes, firstNeeded));
+                : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
         final long firstIndex = log.compactPrefix(firstToKeep);
         raft.onCompacted(firstIndex - 1);
     }

@@ -2,9 +2,9 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.ParkUntil;
-import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
@@ -55,7 +55,7 @@ public final class SnapshotWork {
             final EgressRing egress,
             final SnapshotChannel channel) {
         origin = replica.origin();
-        final SegmentedLog log = replica.log().files();
+        final ReplicaLog log = replica.log();
         final SnapshotStore store = replica.store();
         final ApplyAgent apply = replica.apply();
         final Runnable wakeConsensus = channel.wakeConsensus;

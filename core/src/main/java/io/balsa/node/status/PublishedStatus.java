@@ -5,9 +5,9 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogUsage;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.LogSyncAgent;
-import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -50,7 +50,7 @@ public final class PublishedStatus {
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
-    private volatile @Nullable SegmentedLog log;
+    private volatile @Nullable ReplicaLog log;
 
     /** @param clock clock of the duty cycle */
     public PublishedStatus(final NodeConfig config, final NanoClock clock) {
@@ -102,7 +102,7 @@ public final class PublishedStatus {
         members.setRelease(addresses);
     }
 
-    public void onLogOpened(final SegmentedLog opened) {
+    public void onLogOpened(final ReplicaLog opened) {
         log = opened;
     }
 

@@ -1,0 +1,40 @@
+package io.balsa.log.directory;
+
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.ReplicaLog;
+import io.balsa.log.segment.RecoveredEntries;
+import io.balsa.log.state.ReplicaState;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+/**
+ * What one replica stores: in files of its own ({@link NodeStorage}), or in the shared log of its loop.
+ *
+ * <p>Threading: the thread that starts the host, then the duty cycle.
+ */
+public interface ReplicaStorage {
+    int groupId();
+
+    /** Returns the voters with which the group began, in ascending order. */
+    int[] firstMembers();
+
+    StorageIdentity identity();
+
+    /** Returns the folder for the snapshots and for a state on disk. On a host, the first user of the folder creates it. */
+    Path directory();
+
+    ReplicaLog log();
+
+    ReplicaState state();
+
+    /** Returns a summary of the entries that were in the log when it was opened. */
+    RecoveredEntries recoveredEntries();
+
+    /** Makes the recovered log continue from a snapshot; see {@link NewestSnapshot#join}. */
+    void continueFrom(NewestSnapshot snapshot);
+
+    /** Finds the origin of the recovered log; see {@link DataDirectory#openOrigin}. */
+    default LogOrigin openOrigin(final LongSupplier random) {
+        return new LogOrigin(log(), recoveredEntries(), state(), random);
+    }
+}
