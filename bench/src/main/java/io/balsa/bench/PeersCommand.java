@@ -65,6 +65,9 @@ final class PeersCommand implements Callable<Integer> {
     /** Maximum length of a value in a store. A million values of this length fit into etcd's default quota of 2 GiB. */
     private static final int MOST_VALUE_BYTES = 1 << 10;
 
+    private static final int MEAN_OBJECT_BYTES = 6_000;
+    private static final StoreLoad KUBERNETES_LOAD = new StoreLoad(StoreLoad.Kind.KUBERNETES, 10_000, 10);
+
     private static final List<StoreLoad> STORE_LOADS = List.of(
             new StoreLoad(StoreLoad.Kind.PUT, 100_000, 0),
             new StoreLoad(StoreLoad.Kind.RANGE, 100_000, 1),
@@ -203,6 +206,11 @@ final class PeersCommand implements Callable<Integer> {
     private boolean etcdApi;
 
     @Option(
+            names = "--kubernetes",
+            description = "With --etcd-api: measure a load like that of kube-apiserver instead, on 10,000 objects.")
+    private boolean kubernetes;
+
+    @Option(
             names = "--ycsb",
             paramLabel = "RECORDS",
             description = "Compare with SOFAJRaft on YCSB A: half linearizable reads, half updates. Both keep this many"
@@ -316,6 +324,7 @@ final class PeersCommand implements Callable<Integer> {
                 size >= LEAST_BYTES && size <= MOST_BYTES, "--bytes: expected=" + LEAST_BYTES + " to " + MOST_BYTES));
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
+        check(etcdApi || !kubernetes, "--kubernetes: also give --etcd-api");
         if (etcdApi) {
             return storeLoads();
         }
@@ -390,6 +399,10 @@ final class PeersCommand implements Callable<Integer> {
 
     private List<PeerLoad> storeLoads() {
         checkStoreOptions("--etcd-api", "--outstanding", "--ycsb");
+        if (kubernetes) {
+            checkStoreOptions("--kubernetes", "--bytes");
+            return List.of(PeerLoad.onStore(KUBERNETES_LOAD, clients(), MEAN_OBJECT_BYTES));
+        }
         return STORE_LOADS.stream()
                 .map(load -> PeerLoad.onStore(load, clients(), bytes.get(0)))
                 .toList();

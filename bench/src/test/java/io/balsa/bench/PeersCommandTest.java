@@ -56,6 +56,8 @@ class PeersCommandTest {
                 "--warmup-limit 0",
                 "--ycsb 0",
                 "--ycsb 9 --etcd-api",
+                "--kubernetes --rounds 2",
+                "--bytes 64 --etcd-api --kubernetes",
                 "--ycsb 9 --clients 2",
                 "--ycsb 9 --outstanding 1,2",
                 "--ycsb 9 --outstanding 0",

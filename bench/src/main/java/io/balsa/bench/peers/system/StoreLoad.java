@@ -28,7 +28,10 @@ public record StoreLoad(Kind kind, int keys, int count) {
         RECOVERY,
 
         /** Half of the requests read a value linearizably, and half replace one. Some keys are much more popular than others. */
-        YCSB_A
+        YCSB_A,
+
+        /** Conditional puts of 2 to 10 KB with watchers, reads, paged lists, leases and compactions, as kube-apiserver sends them. */
+        KUBERNETES
     }
 
     /** Returns a name that is unique among the loads of a run. */
@@ -44,6 +47,7 @@ public record StoreLoad(Kind kind, int keys, int count) {
             case WATCH -> "puts with " + Format.count(count) + " watchers";
             case RECOVERY -> Format.count(keys) + " keys";
             case YCSB_A -> "YCSB A on " + Format.count(keys) + " records";
+            case KUBERNETES -> "a load like Kubernetes'";
         };
     }
 }

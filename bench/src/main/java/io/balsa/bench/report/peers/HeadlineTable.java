@@ -64,7 +64,11 @@ public final class HeadlineTable {
     private String option() {
         final StoreLoad store = run.plan().loads().get(0).store();
         if (store != null) {
-            return store.kind() == StoreLoad.Kind.YCSB_A ? "--ycsb " + store.keys() : "--etcd-api";
+            return switch (store.kind()) {
+                case YCSB_A -> "--ycsb " + store.keys();
+                case KUBERNETES -> "--etcd-api --kubernetes";
+                default -> "--etcd-api";
+            };
         }
         return run.plan().durable() ? "--mode durable" : "--mode memory";
     }

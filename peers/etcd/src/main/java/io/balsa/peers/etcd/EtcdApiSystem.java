@@ -6,9 +6,12 @@ import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +45,26 @@ abstract class EtcdApiSystem implements StoreSystem {
                 new InetSocketAddress(PeerSetup.HOST, setup.port(leader, CLIENT_PORT)),
                 leader,
                 setup.clients(),
-                new StoreRequests(load, valueBytes));
+                StoreRequests.watches(load),
+                load.kind() == StoreLoad.Kind.KUBERNETES
+                        ? new KubernetesRequests(load, revisions(setup, leader))::next
+                        : new StoreRequests(load, valueBytes)::next);
+    }
+
+    /** Returns the revision of each key's last change, which kube-apiserver has in its cache. */
+    private static long[] revisions(final PeerSetup setup, final int leader) {
+        final GetOption all =
+                GetOption.builder().isPrefix(true).withKeysOnly(true).build();
+        try (Client client = EtcdClient.client(setup, leader)) {
+            return client
+                    .getKVClient()
+                    .get(ByteSequence.from(StoreRequests.PREFIX, StandardCharsets.UTF_8), all)
+                    .join()
+                    .getKvs()
+                    .stream()
+                    .mapToLong(KeyValue::getModRevision)
+                    .toArray();
+        }
     }
 
     @Override

@@ -10,12 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always to the same gRPC method. It also supports one
- * stream for etcd's watches. A gRPC library would need more processor time than the servers do, and the client shares the machine with the
- * servers.
+ * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, and one stream for etcd's watches. A gRPC library
+ * would need more processor time than the servers do, and the client shares the machine with the servers.
  *
  * <p>Requests must be shorter than an HTTP/2 frame. With one request at a time, the server's flow-control window is never used up.
  *
@@ -44,7 +44,6 @@ final class GrpcConnection implements AutoCloseable {
     // Codes with which an HPACK header field starts (RFC 7541).
     private static final int INDEXED = 0x80;
     private static final int TO_REMEMBER = 0x40;
-    private static final int NOT_TO_REMEMBER = 0;
     private static final int POST = 3;
     private static final int HTTP = 6;
     private static final int NEWEST_REMEMBERED = 62;
@@ -65,7 +64,9 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     private final SocketChannel channel;
-    private final String path;
+    /** The header fields in the server's HPACK table, newest first. They are too few to fill it. */
+    private final List<String> remembered = new ArrayList<>();
+
     private final Listener listener;
     private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -76,9 +77,8 @@ final class GrpcConnection implements AutoCloseable {
     private int receivedBytes;
 
     /** @param selector the selector with which the connection registers; this connection is attached to the selection key */
-    GrpcConnection(final InetSocketAddress server, final String path, final Selector selector, final Listener listener)
+    GrpcConnection(final InetSocketAddress server, final Selector selector, final Listener listener)
             throws IOException {
-        this.path = path;
         this.listener = listener;
         channel = SocketChannel.open(server);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -95,34 +95,38 @@ final class GrpcConnection implements AutoCloseable {
     void watch(final byte[] request) throws IOException {
         if (!isWatching) {
             isWatching = true;
-            headers(WATCH_STREAM, "/etcdserverpb.Watch/Watch", NOT_TO_REMEMBER);
+            headers(WATCH_STREAM, "Watch/Watch");
         }
         message(WATCH_STREAM, 0, request);
     }
 
     /** Starts a call. The previous call must have ended. */
-    void call(final byte[] request) throws IOException {
-        final boolean isFirst = stream == WATCH_STREAM;
+    void call(final String method, final byte[] request) throws IOException {
         stream += 2;
-        headers(stream, path, isFirst ? TO_REMEMBER : INDEXED);
+        headers(stream, method);
         message(stream, END_STREAM, request);
     }
 
-    private void headers(final int id, final String method, final int form) {
+    private void headers(final int id, final String method) {
         final int start = out.position();
         frame(0, HEADERS, END_HEADERS, id).put((byte) (INDEXED | POST)).put((byte) (INDEXED | HTTP));
-        final List<String> fields = List.of(
-                ":path", method, ":authority", "localhost", "content-type", "application/grpc", "te", "trailers");
-        for (int i = 0; i < fields.size(); i += 2) {
-            if (form == INDEXED) {
-                out.put((byte) (INDEXED | (NEWEST_REMEMBERED + (fields.size() - i) / 2 - 1)));
-            } else {
-                out.put((byte) form);
-                fields.subList(i, i + 2)
-                        .forEach(text -> out.put((byte) text.length()).put(text.getBytes(US_ASCII)));
-            }
-        }
+        field(":path", "/etcdserverpb." + method);
+        field(":authority", "localhost");
+        field("content-type", "application/grpc");
+        field("te", "trailers");
         out.putInt(start, (out.position() - start - HEADER_LENGTH) << 8 | HEADERS);
+    }
+
+    /** No two fields have the same value, so the value identifies a field. */
+    private void field(final String name, final String value) {
+        final int age = remembered.indexOf(value);
+        if (age >= 0) {
+            out.put((byte) (INDEXED | (NEWEST_REMEMBERED + age)));
+        } else {
+            remembered.add(0, value);
+            out.put((byte) TO_REMEMBER);
+            List.of(name, value).forEach(text -> out.put((byte) text.length()).put(text.getBytes(US_ASCII)));
+        }
     }
 
     private void message(final int id, final int flags, final byte[] request) throws IOException {
@@ -214,7 +218,8 @@ final class GrpcConnection implements AutoCloseable {
                 listener.onAnswer(message);
             }
         }
-        return all.compact();
+        // Compacting would copy a long message again with each of its frames.
+        return all.position() == 0 ? all.position(all.limit()).limit(all.capacity()) : all.compact();
     }
 
     @Override

@@ -18,13 +18,14 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** Many clients of etcd's API on one thread. Each client has its own connection, and waits for its answer before it sends the next request. */
 final class StoreClients implements PeerClient {
     private final int leader;
-    private final StoreRequests requests;
+    private final LongFunction<StoreCall> operations;
     private final Selector selector;
     private final List<Client> clients = new ArrayList<>();
     private final Queue<Client> idle = new ArrayDeque<>();
@@ -35,24 +36,33 @@ final class StoreClients implements PeerClient {
     private int createdWatchers;
     private AnswerHandler handler = (tag, failure) -> {};
 
-    /** Connects all clients, and waits until their watchers exist. */
-    StoreClients(final InetSocketAddress server, final int leader, final int count, final StoreRequests requests) {
+    /**
+     * Connects all clients, and waits until their watchers exist.
+     *
+     * @param operations returns the first call of the operation with a tag
+     */
+    StoreClients(
+            final InetSocketAddress server,
+            final int leader,
+            final int count,
+            final List<byte[]> watches,
+            final LongFunction<StoreCall> operations) {
         this.leader = leader;
-        this.requests = requests;
+        this.operations = operations;
         try {
             selector = Selector.open();
             for (int i = 0; i < count; i++) {
                 clients.add(new Client(server));
             }
-            for (int i = 0; i < requests.watchers(); i++) {
-                clients.get(i % count).connection.watch(requests.watch(i));
+            for (int i = 0; i < watches.size(); i++) {
+                clients.get(i % count).connection.watch(watches.get(i));
             }
         } catch (final IOException e) {
             throw new UncheckedIOException("a client cannot connect: server=" + server + ", cause=" + e, e);
         }
         idle.addAll(clients);
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
-        while (createdWatchers < requests.watchers()) {
+        while (createdWatchers < watches.size()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalStateException("watchers are missing: created=" + createdWatchers);
             }
@@ -67,12 +77,7 @@ final class StoreClients implements PeerClient {
             return false;
         }
         client.tag = tag;
-        client.failure = "the server has ended the call with an error";
-        try {
-            client.connection.call(requests.request(tag));
-        } catch (final IOException e) {
-            throw new UncheckedIOException("a request cannot be sent: cause=" + e, e);
-        }
+        client.send(operations.apply(tag));
         return true;
     }
 
@@ -118,24 +123,44 @@ final class StoreClients implements PeerClient {
     private final class Client implements GrpcConnection.Listener {
         private final GrpcConnection connection;
         private long tag;
-        private @Nullable String failure;
+        private StoreCall.Reader reader = StoreCall.IGNORED;
+        private boolean isWatched;
+        private boolean isAnswered;
+        private @Nullable StoreCall next;
 
         Client(final InetSocketAddress server) throws IOException {
-            connection = new GrpcConnection(server, requests.path(), selector, this);
+            connection = new GrpcConnection(server, selector, this);
+        }
+
+        void send(final StoreCall call) {
+            reader = call.reader();
+            isWatched = call.isWatched();
+            isAnswered = false;
+            next = null;
+            try {
+                connection.call(call.method(), call.request().toByteArray());
+            } catch (final IOException e) {
+                throw new UncheckedIOException("a request cannot be sent: cause=" + e, e);
+            }
         }
 
         @Override
         public void onAnswer(final ByteBuffer message) throws IOException {
-            failure = requests.check(message);
+            isAnswered = true;
+            next = reader.read(message);
         }
 
         @Override
         public void onEnd() {
+            if (next != null) {
+                send(next);
+                return;
+            }
             idle.add(this);
-            if (failure == null && requests.watchers() > 0) {
+            if (isAnswered && isWatched) {
                 onHalfDone(tag);
             } else {
-                handler.onAnswer(tag, failure);
+                handler.onAnswer(tag, isAnswered ? null : "the server has ended the call with an error");
             }
         }
 

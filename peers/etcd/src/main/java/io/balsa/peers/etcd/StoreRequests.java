@@ -1,19 +1,22 @@
 package io.balsa.peers.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 
 /** Builds the requests that a load sends to a key-value store. Threading: one thread. */
 final class StoreRequests {
+    static final String PREFIX = "/bench/";
+
     /** Offset that is added to the number of each key, so that all keys have the same number of digits. */
     private static final int FIRST_NUMBER = 100_000_000;
 
@@ -28,7 +31,7 @@ final class StoreRequests {
 
     /** Returns the key with the given number. The keys sort in the order of their numbers. */
     static ByteString key(final int number) {
-        return ByteString.copyFromUtf8("/bench/" + (FIRST_NUMBER + number));
+        return ByteString.copyFromUtf8(PREFIX + (FIRST_NUMBER + number));
     }
 
     /** Returns the first 8 bytes of a value. They are the tag that identifies the put request of this value. */
@@ -36,50 +39,50 @@ final class StoreRequests {
         return value.asReadOnlyByteBuffer().getLong();
     }
 
-    /** Returns the gRPC path of the method to which the messages from {@link #request} are sent. */
-    String path() {
-        return load.kind() == StoreLoad.Kind.RANGE ? "/etcdserverpb.KV/Range" : "/etcdserverpb.KV/Put";
+    /** Returns the requests that create the watchers of a load. If it has watchers, each key has exactly one. */
+    static List<byte[]> watches(final StoreLoad load) {
+        final boolean isKubernetes = load.kind() == StoreLoad.Kind.KUBERNETES;
+        final int watchers = isKubernetes || load.kind() == StoreLoad.Kind.WATCH ? load.count() : 0;
+        return LongStream.range(0, watchers)
+                .mapToObj(watcher -> WatchCreateRequest.newBuilder()
+                        .setKey(key((int) (watcher * load.keys() / watchers)))
+                        .setRangeEnd(key((int) ((watcher + 1) * load.keys() / watchers)))
+                        .setPrevKv(isKubernetes))
+                .map(create -> WatchRequest.newBuilder()
+                        .setCreateRequest(create)
+                        .build()
+                        .toByteArray())
+                .toList();
     }
 
-    int watchers() {
-        return load.kind() == StoreLoad.Kind.WATCH ? load.count() : 0;
-    }
-
-    /** Returns the request that creates a watcher. Each key has exactly one watcher. */
-    byte[] watch(final int watcher) {
-        return WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder()
-                        .setKey(key((int) ((long) watcher * load.keys() / watchers())))
-                        .setRangeEnd(key((int) ((watcher + 1L) * load.keys() / watchers()))))
-                .build()
-                .toByteArray();
-    }
-
-    byte[] request(final long tag) {
-        if (load.kind() != StoreLoad.Kind.RANGE) {
-            return PutRequest.newBuilder()
-                    .setKey(key(random.nextInt(load.keys())))
-                    .setValue(ByteString.copyFrom(value.putLong(0, tag).array()))
-                    .build()
-                    .toByteArray();
+    StoreCall next(final long tag) {
+        if (load.kind() == StoreLoad.Kind.RANGE) {
+            return range(random.nextInt(load.keys() - load.count() + 1), load.count());
         }
-        final int first = random.nextInt(load.keys() - load.count() + 1);
-        return RangeRequest.newBuilder()
+        final PutRequest put = PutRequest.newBuilder()
+                .setKey(key(random.nextInt(load.keys())))
+                .setValue(ByteString.copyFrom(value.putLong(0, tag).array()))
+                .build();
+        return new StoreCall("KV/Put", put, load.kind() == StoreLoad.Kind.WATCH, StoreCall.IGNORED);
+    }
+
+    static StoreCall range(final int first, final int count) {
+        final RangeRequest request = RangeRequest.newBuilder()
                 .setKey(key(first))
-                .setRangeEnd(load.count() == 1 ? ByteString.EMPTY : key(first + load.count()))
-                .build()
-                .toByteArray();
+                .setRangeEnd(count == 1 ? ByteString.EMPTY : key(first + count))
+                .build();
+        return new StoreCall("KV/Range", request, false, answer -> {
+            parseRange(answer, count);
+            return null;
+        });
     }
 
-    /** Returns what is wrong with the answer to a request, or null. */
-    @Nullable
-    String check(final ByteBuffer answer) throws InvalidProtocolBufferException {
-        if (load.kind() != StoreLoad.Kind.RANGE) {
-            return null;
+    static RangeResponse parseRange(final ByteBuffer answer, final int keys) throws IOException {
+        final RangeResponse response = RangeResponse.parseFrom(answer);
+        if (response.getKvsCount() != keys) {
+            throw new IOException("a range request returned the wrong number of keys: keys=" + response.getKvsCount()
+                    + ", expected=" + keys);
         }
-        final int found = RangeResponse.parseFrom(answer).getKvsCount();
-        return found == load.count()
-                ? null
-                : "a range request returned the wrong number of keys: keys=" + found + ", expected=" + load.count();
+        return response;
     }
 }
