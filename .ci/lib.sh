@@ -55,6 +55,32 @@ unpack() {
   PATH=$PATH:$PWD/$place/usr/bin:$PWD/$place/usr/sbin
 }
 
+# Puts the etcd whose version the gateway reports first on the path, if a suite of this machine's Debian mirror has it. A later version is
+# not taken: its changes must not fail a commit that has nothing to do with them.
+unpack_reference_etcd() {
+  local version place mirror suite found
+  version=$(sed -n 's/.* VERSION = "\(.*\)";/\1/p' etcd/src/main/java/io/balsa/etcd/MaintenanceService.java)
+  place=$PWD/target/etcd-$version
+  local apt=(-qq -o "Dir::Etc::SourceList=$place/sources.list" -o "Dir::Etc::SourceParts=$place/none" -o "Dir::State::Lists=$place/lists"
+    -o "Dir::Cache=$place/cache" -o Acquire::Languages=none)
+  # shellcheck disable=SC2016 # apt expands it
+  mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' 2>/dev/null | grep '/debian/$' | sed -n 1p) || return 1
+  for suite in unstable testing stable; do
+    [ ! -x "$place/usr/bin/etcd" ] || break
+    (
+      mkdir -p "$place"/{lists/partial,cache,none} && cd "$place" &&
+        echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >sources.list &&
+        timeout 300 apt-get "${apt[@]}" update &&
+        found=$(apt-cache "${apt[@]}" madison etcd-server | awk -v wanted="$version-" 'index($3, wanted) == 1 { v = $3 } END { print v }') &&
+        [ -n "$found" ] && timeout 300 apt-get "${apt[@]}" download "etcd-server=$found" "etcd-client=$found" &&
+        dpkg-deb -x etcd-client_*.deb . && dpkg-deb -x etcd-server_*.deb .
+    ) >/dev/null 2>&1 || true
+  done
+  rm -rf "$place"/{lists,cache,*.deb}
+  # A later build may need a newer C library.
+  "$place/usr/bin/etcd" --version >/dev/null 2>&1 && PATH=$place/usr/bin:$PATH
+}
+
 install_missing() {
   (find_jdk) 2>/dev/null || install openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless
   command -v mvn >/dev/null || install maven
@@ -63,6 +89,7 @@ install_missing() {
     install chromium chromium-browser || true
     browser=$(find_browser || true)
   fi
+  unpack_reference_etcd || echo "the reference version of etcd is not available: the tests use the etcd of this system"
   command -v etcd >/dev/null || unpack etcd-server || echo "no etcd: neither its adapter nor the comparison with it is tested"
   command -v etcdctl >/dev/null || unpack etcd-client || echo "no etcdctl: snapshots for etcd are not tested"
   if [ "$(id -u)" = 0 ]; then
@@ -178,6 +205,7 @@ run_stages() {
   echo
   echo "commit   $(git describe --always --dirty 2>/dev/null || echo unknown)"
   echo "jdk      $JDK_MAJOR ($JAVA_HOME)"
+  echo "etcd     $(etcd --version 2>/dev/null | sed -n '1s/.* //p')"
   echo "browser  ${browser:-none: no page was opened}"
   printf '\n%s\n%-11s %5d s\n\n' "$times" total "$SECONDS"
   if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: $0$red"; fi

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
 final class MaintenanceService {
-    /** Clients enable features depending on this version. It is the version of etcd whose API the gateway offers. */
-    static final String VERSION = "3.5.21";
+    /** Clients enable features depending on this version. The tests compare the gateway with it; {@code .ci/lib.sh} reads this line. */
+    static final String VERSION = "3.5.30";
 
     private static final String NAME = "etcdserverpb.Maintenance/";
     private static final String PATH = "/v3/maintenance/";
