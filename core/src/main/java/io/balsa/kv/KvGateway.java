@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import java.util.Properties;
 
@@ -23,6 +24,13 @@ public interface KvGateway {
      * @throws IllegalArgumentException if a setting is unknown or out of range; the message names it
      */
     Properties nodeDefaults(Properties settings);
+
+    /**
+     * Checks the settings of the gateway, and the files that they name. Opens no port.
+     *
+     * @throws IllegalArgumentException if the gateway would not start, or clients could not use it; the message names the setting
+     */
+    default void check(final NodeConfig node, final Properties settings) {}
 
     /**
      * Opens the port of the gateway.

@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import java.util.ArrayList;
@@ -70,11 +71,21 @@ public final class KvGateways implements AutoCloseable {
      * @throws IllegalArgumentException if a gateway cannot start, or if the node is a witness and has settings for a gateway
      */
     public void start(final RaftNode node, final KvStateMachine store) {
-        if (!settings.isEmpty() && node.config().isOn(NodeSetting.WITNESS)) {
+        rejectWitness(node.config());
+        settings.forEach((gateway, own) -> running.add(gateway.start(node, store, own)));
+    }
+
+    /** Checks the gateways without starting them, see {@link KvGateway#check}. */
+    public void check(final NodeConfig node) {
+        rejectWitness(node);
+        settings.forEach((gateway, own) -> gateway.check(node, own));
+    }
+
+    private void rejectWitness(final NodeConfig node) {
+        if (!settings.isEmpty() && node.isOn(NodeSetting.WITNESS)) {
             throw new IllegalArgumentException("a witness stores no data, so it cannot run a gateway: settings="
                     + settings.values().iterator().next().stringPropertyNames() + "; remove these settings");
         }
-        settings.forEach((gateway, own) -> running.add(gateway.start(node, store, own)));
     }
 
     /** Closes the gateways. Call this before you close the node. */

@@ -189,6 +189,15 @@ public final class TlsConfig {
         }
     }
 
+    /**
+     * Returns why other nodes and clients would reject a node with these settings, or null if they would accept it.
+     *
+     * @hidden only the command line uses it
+     */
+    public @Nullable String flaw(final long clusterId, final int nodeId) {
+        return mode == TlsMode.OFF ? null : flaw(contexts().get(), clusterId, nodeId);
+    }
+
     /** Returns why other nodes and clients would reject a node with this SSL context, or null if they would accept it. */
     private static @Nullable String flaw(final SSLContext context, final long clusterId, final int nodeId) {
         try {

@@ -35,8 +35,7 @@ public final class CommandLines {
     public static final int OUTPUT_LOST = 3;
 
     private static final int USAGE_WIDTH = 100;
-    /** Name of the option for node addresses. Only commands that can also work on nodes of other machines have this option. */
-    private static final String ADDRESSES = "--at";
+    private static final String ADDRESSES = AddressOption.NAME;
 
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
@@ -71,6 +70,7 @@ public final class CommandLines {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // Otherwise picocli would treat a value such as @alice as the name of a file with more arguments.
                 .setExpandAtFiles(false)
+                .setExecutionStrategy(CommandLines::execute)
                 .setParameterExceptionHandler(CommandLines::onBadArgument)
                 .setExecutionExceptionHandler(CommandLines::onFailure);
     }
@@ -117,6 +117,15 @@ public final class CommandLines {
             throw new IllegalArgumentException(
                     "out of range: " + option + "=" + value + "; use " + least + " or more, or omit the option");
         }
+    }
+
+    private static int execute(final CommandLine.ParseResult arguments) {
+        try {
+            AddressOption.complete(arguments, System.getenv(AddressOption.VARIABLE));
+        } catch (final IllegalArgumentException e) {
+            throw new CommandLine.ExecutionException(arguments.commandSpec().commandLine(), e.getMessage(), e);
+        }
+        return new CommandLine.RunLast().execute(arguments);
     }
 
     private static String version() {

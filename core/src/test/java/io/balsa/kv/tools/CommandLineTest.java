@@ -67,6 +67,8 @@ class CommandLineTest {
                 "start --at=b:1            | it works only on this machine",
                 "--at b:1 get a            | write --at after the command",
                 "lead                      | Missing required parameter: 'I'",
+                "status --at no/file       | the settings cannot be read: file=no/file",
+                "join                      | Missing required option",
                 "lead 1 --at nowhere       | not an address: \"nowhere\"",
                 "status --at a:1;b:2       | not an address: \"a:1;b:2\"",
                 "status --at http://a:1    | not an address: \"http://a:1\"",

@@ -172,10 +172,16 @@ public final class ClusterProgram {
     @Command(description = "Show the status of each node, such as its role, term, log indexes, lag and memory use.")
     int status(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
-                    final @Nullable String addresses) {
+                    final @Nullable String addresses,
+            @Option(names = "--json", description = "Print one JSON object instead of the table.")
+                    final boolean isJson) {
         final ClusterSurvey survey = addresses == null
                 ? ClusterSurvey.of(cluster())
                 : members(addresses).surveyRunning();
+        if (isJson) {
+            out.println(StatusTable.of(survey).json(survey.notesOnMissingAddresses()));
+            return CommandLine.ExitCode.OK;
+        }
         StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
         survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
         return CommandLine.ExitCode.OK;

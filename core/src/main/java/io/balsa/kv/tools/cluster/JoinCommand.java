@@ -65,6 +65,7 @@ final class JoinCommand implements Callable<Integer> {
 
     @Option(
             names = {"--seed", "--at"},
+            defaultValue = "${env:BALSA_AT}",
             required = true,
             paramLabel = "ADDRESSES",
             description = "Client address of any member, as HOST:PORT; separate several addresses with commas.")

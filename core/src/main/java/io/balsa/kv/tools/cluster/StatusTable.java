@@ -1,5 +1,8 @@
 package io.balsa.kv.tools.cluster;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.client.StateDifference;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The table that shows the status of a cluster, with one line per node. */
@@ -82,11 +86,49 @@ final class StatusTable {
         final TextTable table = new TextTable(HEADINGS, NUMBERS);
         rows.forEach(row -> table.add(cells(row, newest)));
         final List<String> lines = new ArrayList<>(table.lines(width, DISPENSABLE));
-        lines.addAll(zones());
-        lines.addAll(beginnings());
-        lines.addAll(versions());
-        lines.addAll(differences());
+        notes().forEach(lines::add);
         return lines;
+    }
+
+    /** Returns the table and its notes as one line of JSON. Later versions may add fields, but never rename or remove one. */
+    String json(final List<String> moreNotes) {
+        final ObjectNode all = JsonNodeFactory.instance.objectNode();
+        final ArrayNode nodes = all.putArray("nodes");
+        for (final Row row : rows) {
+            final StatusReport report = row.report;
+            final ObjectNode node = nodes.addObject()
+                    .put("nodeId", row.nodeId)
+                    .put("address", row.address)
+                    .put("answers", report != null);
+            if (report != null) {
+                node.put("clusterId", report.clusterId())
+                        .put("role", role(report))
+                        .put("term", report.term())
+                        .put("leaderId", report.leaderId())
+                        .put("firstIndex", report.firstIndex())
+                        .put("lastIndex", report.lastIndex())
+                        .put("commitIndex", report.commitIndex())
+                        .put("appliedIndex", report.appliedIndex())
+                        .put("snapshotIndex", report.snapshotIndex())
+                        .put("lag", Math.max(0, newestIndex() - report.appliedIndex()))
+                        .put("sync", report.syncMode().name().toLowerCase(Locale.ROOT))
+                        .put("mappedBytes", report.mappedBytes())
+                        .put("offHeapBytes", report.offHeapBytes())
+                        .put("uptimeMs", report.uptimeMs())
+                        .put("pid", report.processId())
+                        .put("origin", Origin.text(report.logOrigin()))
+                        .put("zone", report.zone());
+            }
+        }
+        final ArrayNode notes = all.putArray("notes");
+        Stream.concat(notes(), moreNotes.stream())
+                .filter(line -> !line.isEmpty())
+                .forEach(notes::add);
+        return all.toString();
+    }
+
+    private Stream<String> notes() {
+        return Stream.of(zones(), beginnings(), versions(), differences()).flatMap(List::stream);
     }
 
     /** Returns the zones of the nodes that answer. Zones are shown only if a node has a zone, or if commits need two zones. */

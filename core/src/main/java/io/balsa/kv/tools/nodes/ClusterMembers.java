@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 public final class ClusterMembers {
     /** Help text of the option {@code --at}. */
     public static final String ADDRESSES =
-            "Client addresses of the nodes, as HOST:PORT,HOST:PORT; default: the cluster on this machine.";
+            "Client addresses of the nodes, as HOST:PORT,HOST:PORT, or the settings file of a node;"
+                    + " default: the variable BALSA_AT, or else the cluster on this machine.";
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;

@@ -14,6 +14,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +72,12 @@ public final class ServerProgram implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Option(
+            names = "--check",
+            description =
+                    "Check the settings, certificates and directories, and exit. Writes nothing, and opens no port.")
+    private boolean isCheck;
+
     private ServerProgram() {}
 
     /** Runs the node until it stops, and returns the exit code. */
@@ -90,6 +97,15 @@ public final class ServerProgram implements Callable<Integer> {
         final Properties properties = properties();
         final KvGateways gateways = KvGateways.of(properties);
         final NodeConfig nodeConfig = nodeConfig(properties);
+        if (isCheck) {
+            gateways.check(nodeConfig);
+            check(nodeConfig);
+            spec.commandLine()
+                    .getOut()
+                    .println("the settings are valid: node=" + nodeConfig.self() + ", tls.mode="
+                            + nodeConfig.tls().mode());
+            return CommandLine.ExitCode.OK;
+        }
         final KvStateMachine store = started(KvStateMachine::new);
         final RaftNode node = started(() -> RaftNode.launch(nodeConfig, store));
         start(gateways, node, store);
@@ -116,6 +132,28 @@ public final class ServerProgram implements Callable<Integer> {
                 .println("KvServer: node " + self.nodeId() + " stopped: "
                         + (failure == null ? "unknown cause" : failure.getMessage()));
         return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private static void check(final NodeConfig node) {
+        final String flaw = node.tls().flaw(node.clusterId(), node.nodeId());
+        if (flaw != null) {
+            throw new IllegalArgumentException("tls.certificate is not usable: " + flaw);
+        }
+        // The node creates its data directory, but not the directory of the archive.
+        Path existing = node.dataDirectory().toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        checkWritable("data.dir", existing);
+        checkWritable("archive.dir", node.archiveDirectory());
+    }
+
+    private static void checkWritable(final String key, final @Nullable Path directory) {
+        if (directory != null && !(Files.isDirectory(directory) && Files.isWritable(directory))) {
+            throw new IllegalArgumentException("not a writable directory: setting=" + key + ", path=" + directory
+                    + ", user=" + System.getProperty("user.name")
+                    + "; create it, or run the check as the user of the node");
+        }
     }
 
     /** Returns the start of the line that a node prints when all its ports are open. */

@@ -3,12 +3,15 @@ package io.balsa.kv.tools.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.client.StateDifference;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.node.replica.peers.IndexReportHandler;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,20 @@ class StatusTableTest {
     private int zone;
     private boolean needsTwoZones;
     private boolean isWitness;
+
+    @Test
+    void shouldPrintSilentNodesAndNotesAsJson() throws IOException {
+        final StatusTable table = new StatusTable();
+        table.add(1, "a", 41, report(1, NodeRole.LEADER, 3, 1, 9, 9, 7, 0));
+        table.add(2, "b", 0, null);
+
+        final JsonNode json = new ObjectMapper().readTree(table.json(List.of("a \"note\"")));
+
+        assertThat(json.at("/nodes/0/role").asText()).isEqualTo("leader");
+        assertThat(json.at("/nodes/0/lag").asLong()).isEqualTo(2);
+        assertThat(json.at("/nodes/1")).hasToString("{\"nodeId\":2,\"address\":\"b\",\"answers\":false}");
+        assertThat(json.at("/notes/0").asText()).isEqualTo("a \"note\"");
+    }
 
     @Test
     void shouldNameAWitnessAndIgnoreItsZoneAndVersions() {
