@@ -77,6 +77,36 @@ public interface ClientPort extends AutoCloseable {
      */
     default void tellBusy(final long connectionId) {}
 
+    /**
+     * Starts to serve a group. Call this before the group reports a leader.
+     *
+     * @hidden only the host uses it
+     */
+    default void addGroup(final ServedGroup group) {}
+
+    /**
+     * Stops serving a group, and closes its channels. A new port serves group 0, so a host with many groups first removes that group.
+     *
+     * @hidden only the host uses it
+     */
+    default void removeGroup(final int groupId) {}
+
+    /**
+     * Closes a channel whose requests the host cannot hold. The client opens another channel, and sends its unanswered requests again.
+     *
+     * @hidden only the host uses it
+     */
+    default void shed(final long connectionId) {}
+
+    /**
+     * Returns whether a channel is still open. Any thread may call this.
+     *
+     * @hidden only the host uses it
+     */
+    default boolean isOpen(final long connectionId) {
+        return true;
+    }
+
     /** Returns the counters of the port. */
     GatewayCounters counters();
 

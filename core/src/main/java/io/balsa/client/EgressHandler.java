@@ -8,6 +8,9 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the gateway's thread. Ownership: buffers are borrowed until the method returns.
  */
 public interface EgressHandler {
+    /** Names the group that the next call is about. A {@code RaftNode} has only group 0. */
+    default void onGroup(final int groupId) {}
+
     /**
      * Receives the result of a command. The result goes to the connection that serves the session.
      *

@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -47,7 +49,14 @@ public final class EgressRing {
     private static final long LEADER_MASK = 0xFFFF_FFFFL;
 
     private final ManyToOneRingBuffer ring;
-    private final Reader reader = new Reader();
+    private final Reader reader;
+    private final int groupId;
+    private final boolean isView;
+
+    /** The views whose leader has changed. A view is in the queue at most once. */
+    private final Queue<EgressRing> changedViews;
+
+    private volatile boolean isQueued;
 
     /**
      * The known leader. The upper 32 bits count leader changes. Bits 1 to 31 hold the leader's id. Bit 0 is set if this node is the leader.
@@ -67,11 +76,32 @@ public final class EgressRing {
      */
     public EgressRing(final int capacityBytes) {
         ring = Rings.allocate("egress", capacityBytes);
+        reader = new Reader();
+        changedViews = new ConcurrentLinkedQueue<>();
+        groupId = 0;
+        isView = false;
+    }
+
+    private EgressRing(final EgressRing shared, final int groupId) {
+        ring = shared.ring;
+        reader = shared.reader;
+        changedViews = shared.changedViews;
+        this.groupId = groupId;
+        isView = true;
+    }
+
+    /**
+     * Returns a view of this ring for the answers and the leader of one group. Poll the ring, not the view.
+     *
+     * @hidden only the host uses it
+     */
+    public EgressRing forGroup(final int id) {
+        return new EgressRing(this, id);
     }
 
     /** Returns the size of the largest response that fits, in bytes. */
     public int maxResponseBytes() {
-        return ring.maxMsgLength() - RESPONSE_OFFSET;
+        return Rings.maxLength(ring, groupId) - RESPONSE_OFFSET;
     }
 
     /**
@@ -99,7 +129,7 @@ public final class EgressRing {
      */
     public boolean offerCommandRefusal(
             final long connectionId, final long sessionId, final long sequence, final int status) {
-        final int index = ring.tryClaim(COMMAND_REFUSAL, FIFTH_OFFSET);
+        final int index = Rings.tryClaim(ring, groupId, COMMAND_REFUSAL, FIFTH_OFFSET);
         if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
             return false;
         }
@@ -125,7 +155,7 @@ public final class EgressRing {
             final long correlationId,
             final long sessionId,
             final int window) {
-        final int index = ring.tryClaim(SESSION_OPENED, FIFTH_OFFSET + Long.BYTES);
+        final int index = Rings.tryClaim(ring, groupId, SESSION_OPENED, FIFTH_OFFSET + Long.BYTES);
         if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
             return false;
         }
@@ -180,6 +210,10 @@ public final class EgressRing {
         final long value = ((long) leaderId << 1) | (self ? 1 : 0);
         if ((current & LEADER_MASK) != value) {
             leader = (((current >>> LEADER_BITS) + 1) << LEADER_BITS) | value;
+            if (isView && !isQueued) {
+                isQueued = true;
+                changedViews.add(this);
+            }
         }
     }
 
@@ -208,12 +242,11 @@ public final class EgressRing {
      * @return number of changes and answers delivered
      */
     public int poll(final EgressHandler handler, final int limit) {
-        int count = 0;
-        final long current = leader;
-        if (current != polledLeader) {
-            polledLeader = current;
-            handler.onLeaderChanged((int) ((current & LEADER_MASK) >>> 1), (current & 1) == 1);
-            count++;
+        int count = pollLeader(handler);
+        for (EgressRing view = changedViews.poll(); view != null; view = changedViews.poll()) {
+            // Clear the flag before the leader is read. In the other order, a change between the two would be lost.
+            view.isQueued = false;
+            count += view.pollLeader(handler);
         }
         if (Rings.isEmpty(ring)) {
             return count;
@@ -231,6 +264,17 @@ public final class EgressRing {
         return count + read + (Rings.isAtBeginning(ring) ? ring.read(reader, limit - read) : 0);
     }
 
+    private int pollLeader(final EgressHandler handler) {
+        final long current = leader;
+        if (current == polledLeader) {
+            return 0;
+        }
+        polledLeader = current;
+        handler.onGroup(groupId);
+        handler.onLeaderChanged((int) ((current & LEADER_MASK) >>> 1), (current & 1) == 1);
+        return 1;
+    }
+
     private boolean offer(
             final int type,
             final long first,
@@ -239,7 +283,7 @@ public final class EgressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final int index = ring.tryClaim(type, RESPONSE_OFFSET + length);
+        final int index = Rings.tryClaim(ring, groupId, type, RESPONSE_OFFSET + length);
         if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
             return false;
         }
@@ -263,8 +307,9 @@ public final class EgressRing {
             final long second = buffer.getLong(index + SECOND_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final long third = buffer.getLong(index + THIRD_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int responseOffset = index + RESPONSE_OFFSET;
-            final int responseLength = length - RESPONSE_OFFSET;
-            switch (type) {
+            final int responseLength = Rings.lengthOf(type, length) - RESPONSE_OFFSET;
+            target.onGroup(Rings.groupOf(type, buffer, index, length));
+            switch (Rings.typeOf(type)) {
                 case COMMAND_REPLY ->
                     target.onCommandReply(first, second, (int) third, buffer, responseOffset, responseLength);
                 case COMMAND_REFUSAL ->

@@ -53,7 +53,8 @@ public final class IngressRing {
     private static final byte[] NO_CREDENTIALS = {};
 
     private final ManyToOneRingBuffer ring;
-    private final Reader reader = new Reader();
+    private final Reader reader;
+    private final int groupId;
 
     /**
      * Allocates the ring.
@@ -61,12 +62,27 @@ public final class IngressRing {
      * @param capacityBytes a power of two, at least 4096; one request may use at most an eighth of the ring
      */
     public IngressRing(final int capacityBytes) {
-        ring = Rings.allocate("ingress", capacityBytes);
+        this(Rings.allocate("ingress", capacityBytes), new Reader(), 0);
+    }
+
+    private IngressRing(final ManyToOneRingBuffer ring, final Reader reader, final int groupId) {
+        this.ring = ring;
+        this.reader = reader;
+        this.groupId = groupId;
+    }
+
+    /**
+     * Returns a view of this ring whose requests are addressed to a group.
+     *
+     * @hidden only the host uses it
+     */
+    public IngressRing forGroup(final int id) {
+        return new IngressRing(ring, reader, id);
     }
 
     /** Returns the size of the largest command or query that fits, in bytes, without the headers that the node adds. */
     public int maxCommandBytes() {
-        return ring.maxMsgLength() - COMMAND_OFFSET - CommandFrame.ENTRY_HEAD_LENGTH;
+        return Rings.maxLength(ring, groupId) - COMMAND_OFFSET - CommandFrame.ENTRY_HEAD_LENGTH;
     }
 
     /**
@@ -77,7 +93,7 @@ public final class IngressRing {
      */
     public boolean offerCommand(
             final long connectionId, final DirectBuffer buffer, final int offset, final int length) {
-        final int index = ring.tryClaim(COMMAND, COMMAND_OFFSET + length);
+        final int index = Rings.tryClaim(ring, groupId, COMMAND, COMMAND_OFFSET + length);
         if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
             return false;
         }
@@ -233,10 +249,33 @@ public final class IngressRing {
      * @return number of requests accepted
      */
     public int poll(final IngressHandler handler, final int limit) {
+        return read(handler, null, limit);
+    }
+
+    /**
+     * Like {@link #poll}, but delivers the records of all groups without decoding them.
+     *
+     * @hidden only the host uses it
+     */
+    public int route(final IngressRouter router, final int limit) {
+        return read(null, router, limit);
+    }
+
+    /**
+     * Decodes a record from {@link #route}, or a copy of it, and returns the handler's result. Only the thread that polls may call this.
+     *
+     * @hidden only the host uses it
+     */
+    public boolean deliver(final IngressHandler handler, final int type, final DirectBuffer buffer, final int offset, final int length) {
+        return reader.handOver(handler, type, buffer, offset, length);
+    }
+
+    private int read(final @Nullable IngressHandler handler, final @Nullable IngressRouter router, final int limit) {
         if (Rings.isEmpty(ring)) {
             return 0;
         }
         reader.handler = handler;
+        reader.router = router;
         reader.taken = 0;
         ring.controlledRead(reader, limit);
         if (Rings.isAtBeginning(ring)) {
@@ -254,7 +293,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final int index = ring.tryClaim(type, BODY_OFFSET + length);
+        final int index = Rings.tryClaim(ring, groupId, type, BODY_OFFSET + length);
         if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
             return false;
         }
@@ -271,19 +310,24 @@ public final class IngressRing {
         private final CommandEntryDecoder command = new CommandEntryDecoder();
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private @Nullable IngressHandler handler;
+        private @Nullable IngressRouter router;
         private int taken;
 
         @Override
         public Action onMessage(final int type, final MutableDirectBuffer buffer, final int index, final int length) {
-            if (!handOver(type, buffer, index, length)) {
+            final boolean isTaken = router == null
+                    ? handOver(Objects.requireNonNull(handler), type, buffer, index, length)
+                    : router.onRecord(Rings.groupOf(type, buffer, index, length),
+                            buffer.getLong(index + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN),
+                            Rings.typeOf(type), buffer, index, Rings.lengthOf(type, length));
+            if (!isTaken) {
                 return Action.ABORT;
             }
             taken++;
             return Action.CONTINUE;
         }
 
-        private boolean handOver(final int type, final DirectBuffer buffer, final int index, final int length) {
-            final IngressHandler target = Objects.requireNonNull(handler);
+        private boolean handOver(final IngressHandler target, final int type, final DirectBuffer buffer, final int index, final int length) {
             final long connectionId = buffer.getLong(index + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int bodyLength = length - BODY_OFFSET;
             if (type == COMMAND) {
