@@ -16,7 +16,9 @@
       5   addresses that members announce
       6   zones of the members; also the rule that commits need two zones (entry.xml)
       7   witnesses, which need no message: see IndexReport
-      8   counts of the exceptions of the state machine; reports that it lags
+      8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
+
+  From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
@@ -210,6 +212,22 @@
     <sbe:message name="Lagging" id="27" sinceVersion="8" blockLength="8"
                  description="Repeated while the sender's state machine is behind or hangs: the sender would be a bad leader">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+    </sbe:message>
+
+    <!-- Hosts with many groups. A node with one group ignores HostBeat and Link. -->
+
+    <sbe:message name="HostBeat" id="28" sinceVersion="8" blockLength="8"
+                 description="A loop of the sender is running. Replaces the heartbeats of the loop's resting groups">
+        <field name="groupId" id="1" type="int32" description="-1: the message is for all loops of the receiver"/>
+        <field name="loop" id="2" type="int32" description="Number of the sender's loop, from 0"/>
+    </sbe:message>
+
+    <sbe:message name="Link" id="29" sinceVersion="8" blockLength="24"
+                 description="Names the two replicas between which the following messages of a group pass, until the next Link">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="loop" id="2" type="int32" description="Number of the loop that runs the sender's replica"/>
+        <field name="senderToken" id="3" type="int64" description="Changes with each start of the sender's replica; 0 if none runs"/>
+        <field name="receiverToken" id="4" type="int64" description="The last senderToken that this replica has received, 0 for none"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -34,7 +34,11 @@ public enum Feature {
     /** A node receives snapshots that list the files of a state on disk. */
     SNAPSHOT_FILES(8, Absent.IGNORED),
     /** State hashes are compared. The JSON codec of older releases encodes the same state as other bytes, which give another hash. */
-    COMPARABLE_HASHES(8, Absent.IGNORED);
+    COMPARABLE_HASHES(8, Absent.IGNORED),
+    /** A node skips unknown fields at the end of a message's block. */
+    GROWING_MESSAGES(8, Absent.IGNORED),
+    /** A connection carries the messages of many groups. */
+    GROUPS(8, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

@@ -27,6 +27,11 @@ public interface FrameHandler {
         // Override this method only to distinguish a peer that is still sending from a silent peer.
     }
 
+    /** Like {@link #onPartReceived(int, int)}, with the group of the message; -1 if its id has not arrived yet. */
+    default void onPartReceived(final int fromPeerId, final int templateId, final int groupId) {
+        onPartReceived(fromPeerId, templateId);
+    }
+
     /**
      * Called when a node of this cluster reports its address while it has no connection to this node, see
      * {@link Transport#introduce}.

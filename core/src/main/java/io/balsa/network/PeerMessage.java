@@ -5,7 +5,9 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
+import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
+import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
@@ -45,6 +47,9 @@ public final class PeerMessage {
      */
     public static final int MAX_LENGTH = maxAppendLength(MAX_APPEND_BYTES, EntryFrame.MAX_PAYLOAD_LENGTH);
 
+    /** The group id of a message that concerns all groups of a host. */
+    public static final int ALL_GROUPS = -1;
+
     private static final int NUMBER_BITS = 62;
     private static final int BLOCK_LENGTH_OFFSET = HEADER_OFFSET + MessageHeaderDecoder.blockLengthEncodingOffset();
     private static final int TEMPLATE_ID_OFFSET = HEADER_OFFSET + MessageHeaderDecoder.templateIdEncodingOffset();
@@ -73,6 +78,13 @@ public final class PeerMessage {
         return uint16(buffer, offset + VERSION_OFFSET);
     }
 
+    /** Returns the group of a message, of which {@code length} bytes are present. If they name none, returns {@link #ALL_GROUPS}. */
+    public static int groupId(final DirectBuffer buffer, final int offset, final int length) {
+        return length < BLOCK_OFFSET + Integer.BYTES
+                ? ALL_GROUPS
+                : buffer.getInt(offset + BLOCK_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Returns the first schema version that contains this message type. */
     public static int sinceVersion(final int templateId) {
         return switch (templateId) {
@@ -82,6 +94,7 @@ public final class PeerMessage {
             case AnnouncementDecoder.TEMPLATE_ID -> Feature.ANNOUNCEMENTS.sinceVersion();
             case ExceptionCountDecoder.TEMPLATE_ID -> Feature.EXCEPTION_COUNTS.sinceVersion();
             case LaggingDecoder.TEMPLATE_ID -> Feature.LAG_REPORTS.sinceVersion();
+            case HostBeatDecoder.TEMPLATE_ID, LinkDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

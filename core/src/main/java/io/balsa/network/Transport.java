@@ -23,6 +23,21 @@ public interface Transport extends AutoCloseable {
      */
     boolean offer(int peerId, DirectBuffer message, int offset, int length, ByteBuffer body);
 
+    /** Allows the transport to hold short messages back until {@link #flush}, from now on. Many messages then share one write. */
+    default void batchWrites() {
+        // Optional: by default, each message is sent at once.
+    }
+
+    /** Sends the messages that were held back; see {@link #batchWrites}. */
+    default void flush() {
+        // Nothing is held back by default.
+    }
+
+    /** Returns how many accepted bytes are still waiting in the queue for a peer, 0 if that is not known. */
+    default int queuedBytes(final int peerId) {
+        return 0;
+    }
+
     /**
      * Returns the protocol version that this node and a peer use between them. Both agree on it when the connection is
      * opened.

@@ -38,6 +38,9 @@ final class PeerLink implements Consumer<SelectionKey> {
     private static final ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
     private static final int KEEP_ALIVE_LENGTH = PeerMessage.BLOCK_OFFSET + KeepAliveEncoder.BLOCK_LENGTH;
 
+    /** Most bytes that wait for a flush. Beyond this, the copy into the queue costs more than another write. */
+    private static final int BATCH_BYTES = 32 << 10;
+
     private final int peerId;
     private final Handshake handshake;
     private final FrameHandler handler;
@@ -51,6 +54,9 @@ final class PeerLink implements Consumer<SelectionKey> {
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
     private int version;
+
+    /** Whether the queue waits for {@link #flush}, and not for the socket. */
+    private boolean isHeld;
     /** Why the connection was closed. Null if there is no closed connection to report to the handler. */
     private @Nullable String lossReason;
 
@@ -124,6 +130,7 @@ final class PeerLink implements Consumer<SelectionKey> {
         version = newVersion;
         attempt = newAttempt;
         openedSinceWork = true;
+        isHeld = false;
         queue.clear();
         received.clear();
         newKey.attach(this);
@@ -134,7 +141,12 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     /** See {@link io.balsa.network.Transport#offer}. */
-    boolean offer(final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
+    boolean offer(
+            final DirectBuffer message,
+            final int offset,
+            final int length,
+            final ByteBuffer body,
+            final boolean mayHold) {
         final SocketChannel current = channel;
         if (current == null) {
             return false;
@@ -148,15 +160,27 @@ final class PeerLink implements Consumer<SelectionKey> {
             counters.increment(NetworkCounter.BACK_PRESSURED);
             return false;
         }
-        final boolean isNext = queue.isEmpty();
+        final boolean isNext = isHeld || queue.isEmpty();
+        isHeld = isNext && mayHold && queue.length() + totalLength <= BATCH_BYTES;
         queue.put(message, offset, length);
-        if (!isNext) {
+        if (!isNext || isHeld) {
             queue.put(body);
         } else if (!write(current, body)) {
             return false;
         }
         counters.increment(NetworkCounter.MESSAGES_SENT);
         return true;
+    }
+
+    void flush() {
+        if (isHeld && channel != null) {
+            isHeld = false;
+            write(channel, NO_BODY);
+        }
+    }
+
+    int queuedBytes() {
+        return queue.length();
     }
 
     /**
@@ -289,7 +313,8 @@ final class PeerLink implements Consumer<SelectionKey> {
         if (!received.compact()) {
             closeForMemory(received.announcedLength());
         } else if (count > 0 && received.hasHeader()) {
-            handler.onPartReceived(peerId, PeerMessage.templateId(received.buffer(), received.offset()));
+            handler.onPartReceived(
+                    peerId, PeerMessage.templateId(received.buffer(), received.offset()), received.groupId());
         }
     }
 

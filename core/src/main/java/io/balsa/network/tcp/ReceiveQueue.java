@@ -69,6 +69,11 @@ final class ReceiveQueue {
         return end - offset >= PeerMessage.BLOCK_OFFSET;
     }
 
+    /** See {@link PeerMessage#groupId}. */
+    int groupId() {
+        return PeerMessage.groupId(buffer, offset, end - offset);
+    }
+
     /** Returns the stated length of the first message. It may be invalid. */
     int announcedLength() {
         return WireFrame.length(buffer, offset);

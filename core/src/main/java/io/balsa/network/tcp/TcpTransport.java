@@ -62,6 +62,7 @@ public final class TcpTransport implements Transport {
     private final Handshake handshake;
     private final Function<PeerAddress, Peer> newPeer;
     private final PeerAcceptor acceptor;
+    private boolean batchesWrites;
     private boolean isShortOfMemory;
     private long retryAtNs;
 
@@ -111,7 +112,25 @@ public final class TcpTransport implements Transport {
     public boolean offer(
             final int peerId, final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
         final PeerLink link = linkById.get(peerId);
-        return link != null && link.offer(message, offset, length, body);
+        return link != null && link.offer(message, offset, length, body, batchesWrites);
+    }
+
+    @Override
+    public void batchWrites() {
+        batchesWrites = true;
+    }
+
+    @Override
+    public void flush() {
+        for (int i = 0; i < peers.size(); i++) {
+            peers.get(i).link().flush();
+        }
+    }
+
+    @Override
+    public int queuedBytes(final int peerId) {
+        final PeerLink link = linkById.get(peerId);
+        return link == null ? 0 : link.queuedBytes();
     }
 
     @Override

@@ -83,12 +83,14 @@ public final class DutyCycle implements Agent {
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
         work += replicas.drain(nowNs);
+        peers.flush();
         work += disk.startSync();
         work += rest.endOn(replicas.apply(), nowNs);
         work += clients.answer(nowNs);
         replicas.onAnswersSent();
         work += rest.endOn(disk.doWorkInline(), nowNs);
         replicas.endTurns(nowNs);
+        peers.flush();
         disk.publish();
         return work;
     }

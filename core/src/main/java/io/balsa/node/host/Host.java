@@ -103,7 +103,11 @@ public final class Host implements AutoCloseable {
 
             final NodeStorage storage = closing(HostFiles.openNode(environment, config, this::onSynced));
             recovery = NodeRecovery.open(environment.disk(), config, storage);
-            NodeEvents.recovered(config, storage.state().term(), storage.log().firstIndex(), storage.log().lastIndex());
+            NodeEvents.recovered(
+                    config,
+                    storage.state().term(),
+                    storage.log().firstIndex(),
+                    storage.log().lastIndex());
             openState(service);
             final AddressFile addressFile = new AddressFile(config, environment.disk(), clock, recovery.identity());
             addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
@@ -120,7 +124,8 @@ public final class Host implements AutoCloseable {
             final ReplicaParts parts =
                     new ReplicaParts(config, seat, raftConfig, recovery, origin, service, published, services);
             opened.push(parts.apply()::closeTimers);
-            archive = closing(new NodeArchive(environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
+            archive = closing(new NodeArchive(
+                    environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
             diskAgent = newDiskAgent(parts, addressFile);
 
             final Transport transport = openTransport(parts);
@@ -215,7 +220,7 @@ public final class Host implements AutoCloseable {
         final FrameHandler dispatcher = parts.newDispatcher(addresses, networkCounters);
         final Transport transport = closing(environment.openTransport(
                 config, identity, dispatcher, PartSettings.maxMessageLength(config), networkCounters));
-        return parts.peerOrigins().guard(transport, Replica.GROUP_ID);
+        return parts.peerOrigins().guard(transport, Replica.GROUP_ID, parts.codecs());
     }
 
     private ClientPort openClientPort(

@@ -9,6 +9,7 @@ import io.balsa.node.CommandStage;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
 
@@ -29,19 +30,17 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
 
     OutputRouter(
             final Transport transport,
-            final int maxAppendBytes,
+            final ReplicaParts parts,
             final RaftStorage storage,
-            final ApplyAgent apply,
             final WaitingReads reads,
-            final SnapshotWork snapshots,
             final RoleChange roleChange,
             final StageRecorder stageTimes,
             final SpareFollowers spares) {
-        super(transport, storage.log(), Replica.GROUP_ID, maxAppendBytes);
+        super(transport, storage.log(), parts.groupId(), PartSettings.maxAppendBytes(parts.config()), parts.codecs());
         this.storage = storage;
-        this.apply = apply;
+        apply = parts.apply();
         this.reads = reads;
-        this.snapshots = snapshots;
+        snapshots = parts.snapshots();
         this.roleChange = roleChange;
         this.stageTimes = stageTimes;
         this.spares = spares;

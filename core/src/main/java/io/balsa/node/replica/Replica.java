@@ -28,6 +28,7 @@ import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ public final class Replica {
 
     private final ReplicaParts parts;
     private final Raft raft;
+    private final Transport peers;
     private final ApplyAgent apply;
     private final StageRecorder stageTimes;
     private final CommandVersions versions;
@@ -74,6 +76,7 @@ public final class Replica {
         final ReplicaLog log = parts.log();
         final Features features = parts.features();
         this.parts = parts;
+        this.peers = peers;
         raft = parts.raft();
         apply = parts.apply();
         stageTimes = host.stageTimes();
@@ -104,20 +107,14 @@ public final class Replica {
                 raft.status(),
                 host.hasGroups() ? 0 : PartSettings.spareHoldNs(config),
                 host.clock().nanoTime());
-        output = new OutputRouter(
-                peers,
-                PartSettings.maxAppendBytes(config),
-                storage,
-                apply,
-                reads,
-                parts.snapshots(),
-                roleChange,
-                stageTimes,
-                spares);
+        output = new OutputRouter(peers, parts, storage, reads, roleChange, stageTimes, spares);
         parts.reports().connect(output);
         parts.states().connect(output);
         parts.snapshots()
-                .connect(new SnapshotPublisher(peers, parts.groupId()), parts.peerOrigins(), parts::onMembership);
+                .connect(
+                        new SnapshotPublisher(peers, parts.groupId(), parts.codecs()),
+                        parts.peerOrigins(),
+                        parts::onMembership);
         availability = new AvailabilityCheck(parts, host, requests, reads);
     }
 
@@ -211,7 +208,12 @@ public final class Replica {
     public int drain(final long nowNs) {
         leadership.update(nowNs);
         spares.beforeDrain(nowNs);
-        return (raft.drain(output) ? 1 : 0) + spares.afterDrain();
+        final boolean hasOutput = raft.drain(output);
+        if (parts.links() != null) {
+            // Sends a changed origin. The loop does this only for a sole replica.
+            peers.doWork(nowNs);
+        }
+        return (hasOutput ? 1 : 0) + spares.afterDrain();
     }
 
     /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */
@@ -247,6 +249,7 @@ public final class Replica {
 
     /** Publishes that the replica has stopped, notifies the leadership listeners, and fails the requests of operators. */
     public void close() {
+        CloseHelper.close(parts.links());
         parts.status().onStopped();
         leadership.close();
         parts.adminRequests().close();

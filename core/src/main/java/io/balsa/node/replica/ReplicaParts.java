@@ -10,6 +10,7 @@ import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
+import io.balsa.network.Transport;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.GracefulStop;
@@ -18,10 +19,13 @@ import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.PeerCodecs;
 import io.balsa.node.replica.peers.PeerDispatcher;
 import io.balsa.node.replica.peers.PeerIndexes;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.PeerReports;
+import io.balsa.node.replica.peers.PeerRouter;
+import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.peers.TermStamps;
 import io.balsa.node.replica.peers.Zones;
 import io.balsa.node.settings.PartSettings;
@@ -30,6 +34,8 @@ import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.NodeCounters;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one Raft group on this node, as recovered from its files. None of these parts needs a connection. So the host opens its ports
@@ -62,6 +68,9 @@ public final class ReplicaParts {
     private final StateComparison states;
     private final WitnessRule witnessRule;
     private final int newestCommandVersion;
+
+    private @Nullable PeerCodecs codecs;
+    private @Nullable ReplicaLinks links;
 
     public ReplicaParts(
             final NodeConfig config,
@@ -133,10 +142,50 @@ public final class ReplicaParts {
                 config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
     }
 
+    /** Adds the group to the router of a host with many groups. Returns the transport for its {@link Replica}, which removes it at its end. */
+    public Transport attach(final PeerRouter router, final HostServices host) {
+        codecs = router.codecs();
+        links = router.add(
+                groupId(), newDispatcher(AnnouncementHandler.NONE, host.networkCounters()), new ReplicaLinks.Owner() {
+                    @Override
+                    public void markReady() {
+                        schedule().markReady();
+                    }
+
+                    @Override
+                    public void fail(final Throwable error) {
+                        host.replicas()
+                                .fail(Objects.requireNonNull(host.replicas().get(groupId())), error);
+                    }
+                });
+        return peerOrigins.guard(links, groupId(), codecs());
+    }
+
+    /** Returns null for the replica of a {@code RaftNode}, which has the connections to itself. */
+    public @Nullable ReplicaLinks links() {
+        return links;
+    }
+
+    public PeerCodecs codecs() {
+        if (codecs == null) {
+            codecs = new PeerCodecs();
+        }
+        return codecs;
+    }
+
     /** Creates the handler for the messages of other members. */
     public FrameHandler newDispatcher(final AnnouncementHandler addresses, final NetworkCounters networkCounters) {
         final PeerDispatcher dispatcher = new PeerDispatcher(
-                raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, groupId(), networkCounters);
+                raft,
+                peerOrigins,
+                log,
+                snapshots.messages(),
+                reports,
+                states,
+                addresses,
+                groupId(),
+                networkCounters,
+                codecs());
         dispatcher.compareStamps(stamps);
         dispatcher.compareExceptions(states.exceptions());
         if (config.isOn(NodeSetting.WITNESS)) {

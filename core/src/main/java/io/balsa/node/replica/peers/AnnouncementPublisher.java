@@ -11,22 +11,28 @@ import io.balsa.network.Transport;
  * <p>Threading: the thread that calls the transport.
  */
 public final class AnnouncementPublisher {
+    private final Transport transport;
+    private final int groupId;
+    private final PeerCodecs codecs = new PeerCodecs();
     private final MessageSender sender;
-    private final AnnouncementEncoder message = new AnnouncementEncoder();
 
     /** Creates the publisher for one Raft group. */
     public AnnouncementPublisher(final Transport transport, final int groupId) {
-        sender = new MessageSender(transport, groupId, PeerMessage.BLOCK_OFFSET + AnnouncementEncoder.BLOCK_LENGTH);
+        this.transport = transport;
+        this.groupId = groupId;
+
+        sender = codecs.sender;
     }
 
     /** Returns false if the peer is not connected, its queue is full, or its protocol version has no announcements. */
     public boolean send(final int peerId, final Announcement announcement) {
-        message.wrap(
-                        sender.begin(AnnouncementEncoder.TEMPLATE_ID, AnnouncementEncoder.BLOCK_LENGTH),
+        codecs.announcementOut
+                .wrap(
+                        sender.begin(groupId, AnnouncementEncoder.TEMPLATE_ID, AnnouncementEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .nodeId(announcement.nodeId())
                 .generation(announcement.generation())
                 .address(announcement.address());
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 }

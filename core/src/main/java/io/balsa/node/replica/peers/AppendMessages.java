@@ -25,16 +25,22 @@ final class AppendMessages {
     private final OriginHandler origins;
     private final LogStore log;
     private final NetworkCounters counters;
-    private final AppendEntries entries = new AppendEntries();
-    private final LogRange held = new LogRange();
-    private final AppendRequestDecoder request = new AppendRequestDecoder();
+    private final PeerCodecs codecs;
+    private final AppendEntries entries;
 
     /** Null unless this node is a witness. */
     private @Nullable WitnessEntries witnessEntries;
     /** Detects that a term had two leaders. Null if this node does not check this. */
     private @Nullable TermStamps stamps;
 
-    AppendMessages(final Raft raft, final OriginHandler origins, final LogStore log, final NetworkCounters counters) {
+    AppendMessages(
+            final Raft raft,
+            final OriginHandler origins,
+            final LogStore log,
+            final NetworkCounters counters,
+            final PeerCodecs codecs) {
+        this.codecs = codecs;
+        entries = codecs.entries;
         this.raft = raft;
         this.origins = origins;
         this.log = log;
@@ -43,7 +49,7 @@ final class AppendMessages {
 
     /** Switches to witness mode: payloads are removed from entries before the entries are written to the log. */
     void storeNoPayloads() {
-        witnessEntries = new WitnessEntries();
+        witnessEntries = codecs.storedByWitness;
     }
 
     void compareStamps(final TermStamps newStamps) {
@@ -58,8 +64,8 @@ final class AppendMessages {
             final int offset,
             final int length,
             final FrameChecksum checksum) {
-        final AppendRequestDecoder message =
-                request.wrap(buffer, offset + PeerMessage.BLOCK_OFFSET, AppendRequestDecoder.BLOCK_LENGTH, 0);
+        final AppendRequestDecoder message = codecs.appendRequestIn.wrap(
+                buffer, offset + PeerMessage.BLOCK_OFFSET, AppendRequestDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long prevIndex = message.prevIndex();
         final long prevTerm = message.prevTerm();
@@ -75,7 +81,7 @@ final class AppendMessages {
         if (prevTerm > term || (entryCount > 0 && (entriesTerm < prevTerm || entriesTerm > term))) {
             return "the message does not satisfy prevTerm <= entriesTerm <= term";
         }
-        final int headLength = PeerMessage.BLOCK_OFFSET + AppendRequestDecoder.BLOCK_LENGTH;
+        final int headLength = PeerMessage.BLOCK_OFFSET + PeerMessage.blockLength(buffer, offset);
         final String fault = entries.wrap(buffer, offset + headLength, length - headLength)
                 .check(prevIndex + 1, entryCount, entriesTerm, log.maxPayloadLength(), checksum);
         if (fault != null) {
@@ -133,6 +139,7 @@ final class AppendMessages {
     private int heldCount(final long prevIndex, final long entriesTerm, final int entryCount) {
         final long lastHeld = Math.min(prevIndex + entryCount, log.lastIndex());
         if (lastHeld > prevIndex && lastHeld >= log.firstIndex()) {
+            final LogRange held = codecs.heldRange;
             log.map(lastHeld, 1, 1, held);
             return EntryFrame.term(held.buffer(), held.offset()) == entriesTerm ? (int) (lastHeld - prevIndex) : 0;
         }

@@ -2,6 +2,7 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.AnnouncementEncoder;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
@@ -18,24 +19,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class MessageSender {
     private static final ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
 
-    private final Transport transport;
-    private final int groupId;
-    private final UnsafeBuffer message;
+    /** Has room for the longest block. */
+    private final UnsafeBuffer message =
+            new UnsafeBuffer(ByteBuffer.allocateDirect(PeerMessage.BLOCK_OFFSET + AnnouncementEncoder.BLOCK_LENGTH));
+
     private final FrameChecksum checksum = new FrameChecksum();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private int coveredLength;
     private int sinceVersion;
-
-    /**
-     * Creates a sender.
-     *
-     * @param maxHeadLength length of the longest message in bytes, without entries or other trailing bytes
-     */
-    MessageSender(final Transport transport, final int groupId, final int maxHeadLength) {
-        this.transport = transport;
-        this.groupId = groupId;
-        message = new UnsafeBuffer(ByteBuffer.allocateDirect(maxHeadLength));
-    }
 
     /**
      * Starts a message: writes the header and the group id. The four bytes after the group id are set to 0, because the buffer still
@@ -43,7 +34,7 @@ final class MessageSender {
      *
      * @return the buffer; the caller writes the block at {@link PeerMessage#BLOCK_OFFSET}
      */
-    MutableDirectBuffer begin(final int templateId, final int blockLength) {
+    MutableDirectBuffer begin(final int groupId, final int templateId, final int blockLength) {
         header.wrap(message, WireFrame.HEADER_LENGTH)
                 .blockLength(blockLength)
                 .templateId(templateId)
@@ -54,14 +45,9 @@ final class MessageSender {
         return message;
     }
 
-    /** Returns the protocol version for a peer, see {@link Transport#version}. */
-    int version(final int peerId) {
-        return transport.version(peerId);
-    }
-
     /** Sends the message. */
-    boolean send(final int peerId) {
-        return send(peerId, NO_BODY);
+    boolean send(final Transport transport, final int peerId) {
+        return send(transport, peerId, NO_BODY);
     }
 
     /**
@@ -71,7 +57,7 @@ final class MessageSender {
      * @return false if the message was not accepted: the peer is not connected, its queue is full, or its protocol version does not support
      *     this message
      */
-    boolean send(final int peerId, final ByteBuffer body) {
+    boolean send(final Transport transport, final int peerId, final ByteBuffer body) {
         final int version = transport.version(peerId);
         if (version < sinceVersion) {
             return false;

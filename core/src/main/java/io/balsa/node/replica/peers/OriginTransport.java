@@ -12,9 +12,8 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.function.Supplier;
+import java.util.List;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.IntHashSet;
 
 /**
  * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. If the cluster was
@@ -27,24 +26,25 @@ final class OriginTransport implements Transport {
     private final Transport transport;
     private final LogOrigin own;
     private final Origins origins;
-    private final Supplier<int[]> peerIds;
-    private final IntHashSet untoldIds;
+    private final List<PeerOrigins.Peer> peers;
+    private final int groupId;
+    private final PeerCodecs codecs;
     private final MessageSender sender;
-    private final LogOriginEncoder message = new LogOriginEncoder();
 
     OriginTransport(
             final Transport transport,
             final int groupId,
             final LogOrigin own,
             final Origins origins,
-            final Supplier<int[]> peerIds,
-            final IntHashSet untoldIds) {
+            final List<PeerOrigins.Peer> peers,
+            final PeerCodecs codecs) {
         this.transport = transport;
         this.own = own;
         this.origins = origins;
-        this.peerIds = peerIds;
-        this.untoldIds = untoldIds;
-        sender = new MessageSender(transport, groupId, PeerMessage.BLOCK_OFFSET + LogOriginEncoder.BLOCK_LENGTH);
+        this.peers = peers;
+        this.groupId = groupId;
+        this.codecs = codecs;
+        sender = codecs.sender;
     }
 
     @Override
@@ -70,34 +70,36 @@ final class OriginTransport implements Transport {
 
     @Override
     public int doWork(final long nowNs) {
-        for (final int peerId : peerIds.get()) {
-            isTold(peerId);
+        for (int i = 0; i < peers.size(); i++) {
+            isTold(peers.get(i).id);
         }
         return transport.doWork(nowNs);
     }
 
     private boolean isTold(final int peerId) {
-        if (!untoldIds.contains(peerId)) {
+        final PeerOrigins.Peer peer = PeerOrigins.find(peers, peerId);
+        if (peer == null || peer.isTold) {
             return true;
         }
         final int version = transport.version(peerId);
         if (version == ProtocolVersions.NONE || (Feature.LOG_ORIGINS.isIn(version) && !tell(peerId))) {
             return false;
         }
-        untoldIds.remove(peerId);
+        peer.isTold = true;
         return true;
     }
 
     private boolean tell(final int peerId) {
         final Origin origin = own.get();
-        message.wrap(
-                        sender.begin(LogOriginEncoder.TEMPLATE_ID, LogOriginEncoder.BLOCK_LENGTH),
+        codecs.logOriginOut
+                .wrap(
+                        sender.begin(groupId, LogOriginEncoder.TEMPLATE_ID, LogOriginEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .origin(origin.number())
                 .index(origin.isKnown() ? origin.index() : own.unseenIndex())
                 .originTerm(origin.term());
-        message.flags().committed(own.isCommitted());
-        return sender.send(peerId);
+        codecs.logOriginOut.flags().committed(own.isCommitted());
+        return sender.send(transport, peerId);
     }
 
     @Override

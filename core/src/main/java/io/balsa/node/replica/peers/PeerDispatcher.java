@@ -1,7 +1,6 @@
 package io.balsa.node.replica.peers;
 
 import io.balsa.codec.FrameChecksum;
-import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyFlagsDecoder;
@@ -9,10 +8,11 @@ import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
+import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
+import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
-import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
@@ -33,15 +33,9 @@ import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
 import io.balsa.network.Announcement;
 import io.balsa.network.FrameHandler;
-import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerMessage;
-import io.balsa.network.ProtocolVersions;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * log. Allocates memory only when a peer connects for the first time, an address arrives, or a message is invalid.
  */
 public final class PeerDispatcher implements FrameHandler {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
-    private static final int UNKNOWN_TEMPLATE = -1;
 
     private final Raft raft;
     private final OriginHandler origins;
@@ -69,24 +61,8 @@ public final class PeerDispatcher implements FrameHandler {
     private final int groupId;
     private final NetworkCounters counters;
 
-    /** Each peer has its own instance, because a checksum calculator allocates memory when its buffer changes. */
-    private final Int2ObjectHashMap<FrameChecksum> checksums = new Int2ObjectHashMap<>();
+    private final PeerCodecs codecs;
 
-    private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
-    private final VoteReplyDecoder voteReply = new VoteReplyDecoder();
-    private final AppendReplyDecoder appendReply = new AppendReplyDecoder();
-    private final HeartbeatDecoder heartbeat = new HeartbeatDecoder();
-    private final HeartbeatReplyDecoder heartbeatReply = new HeartbeatReplyDecoder();
-    private final TimeoutNowDecoder timeoutNow = new TimeoutNowDecoder();
-    private final ReadRequestDecoder readRequest = new ReadRequestDecoder();
-    private final ReadReplyDecoder readReply = new ReadReplyDecoder();
-    private final SnapshotRequestDecoder snapshotRequest = new SnapshotRequestDecoder();
-    private final IndexReportDecoder indexReport = new IndexReportDecoder();
-    private final LogOriginDecoder logOrigin = new LogOriginDecoder();
-    private final StateHashDecoder stateHash = new StateHashDecoder();
-    private final AnnouncementDecoder announcement = new AnnouncementDecoder();
-    private final ZoneDecoder zone = new ZoneDecoder();
-    private final ExceptionCountDecoder exceptionCount = new ExceptionCountDecoder();
     private @Nullable ExceptionCountHandler exceptionCounts;
 
     /**
@@ -110,7 +86,8 @@ public final class PeerDispatcher implements FrameHandler {
                 StateHashHandler.NONE,
                 AnnouncementHandler.NONE,
                 groupId,
-                counters);
+                counters,
+                new PeerCodecs());
     }
 
     /**
@@ -127,15 +104,17 @@ public final class PeerDispatcher implements FrameHandler {
             final StateHashHandler stateHashes,
             final AnnouncementHandler announcements,
             final int groupId,
-            final NetworkCounters counters) {
+            final NetworkCounters counters,
+            final PeerCodecs codecs) {
+        this.codecs = codecs;
         this.raft = raft;
         this.origins = origins;
         this.indexReports = indexReports;
         this.stateHashes = stateHashes;
         this.announcements = announcements;
-        this.snapshots = new SnapshotMessages(snapshots, raft.origins());
+        this.snapshots = new SnapshotMessages(snapshots, raft.origins(), codecs);
         leaderSigns = new LeaderSigns(raft);
-        appends = new AppendMessages(raft, origins, log, counters);
+        appends = new AppendMessages(raft, origins, log, counters, codecs);
         this.groupId = groupId;
         this.counters = counters;
     }
@@ -157,7 +136,7 @@ public final class PeerDispatcher implements FrameHandler {
 
     @Override
     public void onPeerConnected(final int peerId) {
-        checksumOf(peerId);
+        codecs.check.checksumOf(peerId);
         origins.onConnection(peerId);
         indexReports.onPeerConnected(peerId);
         stateHashes.onPeerConnected(peerId);
@@ -192,18 +171,13 @@ public final class PeerDispatcher implements FrameHandler {
 
     @Override
     public boolean onFrame(final int fromPeerId, final DirectBuffer buffer, final int offset, final int length) {
-        final FrameChecksum checksum = checksumOf(fromPeerId);
-        String fault = checkHead(buffer, offset, length, checksum);
+        final FrameChecksum checksum = codecs.check.checksumOf(fromPeerId);
+        String fault = MessageCheck.checkHead(buffer, offset, length, checksum);
         if (fault == null) {
             fault = dispatch(fromPeerId, buffer, offset, length, checksum);
         }
         if (fault != null) {
-            counters.increment(NetworkCounter.BAD_MESSAGES);
-            LOGGER.log(
-                    Level.WARNING,
-                    "rejected a message and closed the connection: peer=" + fromPeerId + ", fault=" + fault
-                            + ", length=" + length);
-            return false;
+            return MessageCheck.reject(fromPeerId, fault, length, counters);
         }
         if (raft.origins().isForeign(fromPeerId)) {
             origins.onForeign(fromPeerId);
@@ -211,70 +185,6 @@ public final class PeerDispatcher implements FrameHandler {
             leaderSigns.onMessage(fromPeerId, PeerMessage.templateId(buffer, offset));
         }
         return true;
-    }
-
-    /** Checks the version, type, length, head checksum and group id of a message. Returns a description of the error, or null. */
-    private @Nullable String checkHead(
-            final DirectBuffer buffer, final int offset, final int length, final FrameChecksum checksum) {
-        if (length < PeerMessage.MIN_LENGTH) {
-            return "too short";
-        }
-        if (PeerMessage.schemaId(buffer, offset) != MessageHeaderDecoder.SCHEMA_ID) {
-            return "not a peer message";
-        }
-        final int version = PeerMessage.version(buffer, offset);
-        if (!ProtocolVersions.SPOKEN.contain(version)) {
-            return "unsupported protocol version";
-        }
-        final int templateId = PeerMessage.templateId(buffer, offset);
-        final int blockLength = blockLengthOf(templateId);
-        if (blockLength == UNKNOWN_TEMPLATE || version < PeerMessage.sinceVersion(templateId)) {
-            return "unknown message type";
-        }
-        if (PeerMessage.blockLength(buffer, offset) != blockLength) {
-            return "wrong block length";
-        }
-        final int headLength = PeerMessage.BLOCK_OFFSET + blockLength;
-        if (length < headLength || (length > headLength && !mayHaveBody(templateId))) {
-            return "wrong length";
-        }
-        if (!WireFrame.isValid(buffer, offset, headLength - WireFrame.HEADER_LENGTH, checksum)) {
-            return "wrong checksum";
-        }
-        final int group = buffer.getInt(offset + PeerMessage.BLOCK_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        return group == groupId ? null : "unknown group";
-    }
-
-    private static boolean mayHaveBody(final int templateId) {
-        return templateId == AppendRequestDecoder.TEMPLATE_ID || templateId == SnapshotPartDecoder.TEMPLATE_ID;
-    }
-
-    private static int blockLengthOf(final int templateId) {
-        return switch (templateId) {
-            case VoteRequestDecoder.TEMPLATE_ID -> VoteRequestDecoder.BLOCK_LENGTH;
-            case VoteReplyDecoder.TEMPLATE_ID -> VoteReplyDecoder.BLOCK_LENGTH;
-            case AppendRequestDecoder.TEMPLATE_ID -> AppendRequestDecoder.BLOCK_LENGTH;
-            case AppendReplyDecoder.TEMPLATE_ID -> AppendReplyDecoder.BLOCK_LENGTH;
-            case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
-            case HeartbeatReplyDecoder.TEMPLATE_ID -> HeartbeatReplyDecoder.BLOCK_LENGTH;
-            case TimeoutNowDecoder.TEMPLATE_ID -> TimeoutNowDecoder.BLOCK_LENGTH;
-            case ReadRequestDecoder.TEMPLATE_ID -> ReadRequestDecoder.BLOCK_LENGTH;
-            case ReadReplyDecoder.TEMPLATE_ID -> ReadReplyDecoder.BLOCK_LENGTH;
-            case IndexReportDecoder.TEMPLATE_ID -> IndexReportDecoder.BLOCK_LENGTH;
-            case LogOriginDecoder.TEMPLATE_ID -> LogOriginDecoder.BLOCK_LENGTH;
-            case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
-            case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
-            case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
-            case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
-            case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
-            case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;
-            case SnapshotOfferDecoder.TEMPLATE_ID -> SnapshotOfferDecoder.BLOCK_LENGTH;
-            case SnapshotPullDecoder.TEMPLATE_ID -> SnapshotPullDecoder.BLOCK_LENGTH;
-            case SnapshotPartDecoder.TEMPLATE_ID -> SnapshotPartDecoder.BLOCK_LENGTH;
-            case SnapshotGoneDecoder.TEMPLATE_ID -> SnapshotGoneDecoder.BLOCK_LENGTH;
-            case SnapshotEndedDecoder.TEMPLATE_ID -> SnapshotEndedDecoder.BLOCK_LENGTH;
-            default -> UNKNOWN_TEMPLATE;
-        };
     }
 
     private @Nullable String dispatch(
@@ -285,6 +195,13 @@ public final class PeerDispatcher implements FrameHandler {
             final FrameChecksum checksum) {
         final int templateId = PeerMessage.templateId(buffer, offset);
         final int block = offset + PeerMessage.BLOCK_OFFSET;
+        if (templateId == HostBeatDecoder.TEMPLATE_ID || templateId == LinkDecoder.TEMPLATE_ID) {
+            // The peer is a host with many groups, and this node is not.
+            return null;
+        }
+        if (PeerMessage.groupId(buffer, offset, length) != groupId) {
+            return "unknown group";
+        }
         if (templateId == LogOriginDecoder.TEMPLATE_ID) {
             return onLogOrigin(from, buffer, block);
         }
@@ -303,7 +220,7 @@ public final class PeerDispatcher implements FrameHandler {
             case ReadReplyDecoder.TEMPLATE_ID -> onReadReply(from, buffer, block);
             case IndexReportDecoder.TEMPLATE_ID -> onIndexReport(from, buffer, block);
             case StateHashDecoder.TEMPLATE_ID -> onStateHash(from, buffer, block);
-            case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(buffer, block);
+            case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(codecs, announcements, buffer, block);
             case LaggingDecoder.TEMPLATE_ID -> {
                 indexReports.onLagging(from);
                 yield null;
@@ -313,9 +230,10 @@ public final class PeerDispatcher implements FrameHandler {
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
             case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block);
             case SnapshotPullDecoder.TEMPLATE_ID -> snapshots.onPull(from, buffer, block);
-            case SnapshotPartDecoder.TEMPLATE_ID ->
-                snapshots.onPart(
-                        from, buffer, block, length - PeerMessage.BLOCK_OFFSET - SnapshotPartDecoder.BLOCK_LENGTH);
+            case SnapshotPartDecoder.TEMPLATE_ID -> {
+                final int body = block + PeerMessage.blockLength(buffer, offset);
+                yield snapshots.onPart(from, buffer, block, body, offset + length - body);
+            }
             case SnapshotGoneDecoder.TEMPLATE_ID -> snapshots.onGone(from, buffer, block);
             case SnapshotEndedDecoder.TEMPLATE_ID -> snapshots.onEnded(from, buffer, block);
             default -> throw new AssertionError("unchecked template: templateId=" + templateId);
@@ -323,7 +241,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onAppendReply(final int from, final DirectBuffer buffer, final int block) {
-        final AppendReplyDecoder message = appendReply.wrap(buffer, block, AppendReplyDecoder.BLOCK_LENGTH, 0);
+        final AppendReplyDecoder message = codecs.appendReplyIn.wrap(buffer, block, AppendReplyDecoder.BLOCK_LENGTH, 0);
         final AppendReplyFlagsDecoder flags = message.flags();
         final long term = message.term();
         final long index = message.index();
@@ -338,7 +256,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onHeartbeat(final int from, final DirectBuffer buffer, final int block) {
-        final HeartbeatDecoder message = heartbeat.wrap(buffer, block, HeartbeatDecoder.BLOCK_LENGTH, 0);
+        final HeartbeatDecoder message = codecs.heartbeatIn.wrap(buffer, block, HeartbeatDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long commitIndex = message.commitIndex();
         final long readRound = message.readRound();
@@ -350,7 +268,8 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onHeartbeatReply(final int from, final DirectBuffer buffer, final int block) {
-        final HeartbeatReplyDecoder message = heartbeatReply.wrap(buffer, block, HeartbeatReplyDecoder.BLOCK_LENGTH, 0);
+        final HeartbeatReplyDecoder message =
+                codecs.heartbeatReplyIn.wrap(buffer, block, HeartbeatReplyDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long readRound = message.readRound();
         if (PeerMessage.isOutOfRange(term, readRound, 0)) {
@@ -361,7 +280,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onVoteRequest(final int from, final DirectBuffer buffer, final int block) {
-        final VoteRequestDecoder message = voteRequest.wrap(buffer, block, VoteRequestDecoder.BLOCK_LENGTH, 0);
+        final VoteRequestDecoder message = codecs.voteRequestIn.wrap(buffer, block, VoteRequestDecoder.BLOCK_LENGTH, 0);
         final VoteRequestFlagsDecoder flags = message.flags();
         final long term = message.term();
         final long lastIndex = message.lastIndex();
@@ -379,7 +298,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onVoteReply(final int from, final DirectBuffer buffer, final int block) {
-        final VoteReplyDecoder message = voteReply.wrap(buffer, block, VoteReplyDecoder.BLOCK_LENGTH, 0);
+        final VoteReplyDecoder message = codecs.voteReplyIn.wrap(buffer, block, VoteReplyDecoder.BLOCK_LENGTH, 0);
         final VoteReplyFlagsDecoder flags = message.flags();
         final long term = message.term();
         final long commitIndex = message.commitIndex();
@@ -393,7 +312,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onTimeoutNow(final int from, final DirectBuffer buffer, final int block) {
-        final long term = timeoutNow
+        final long term = codecs.timeoutNowIn
                 .wrap(buffer, block, TimeoutNowDecoder.BLOCK_LENGTH, 0)
                 .term();
         if (PeerMessage.isOutOfRange(term, 0, 0)) {
@@ -404,7 +323,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onReadRequest(final int from, final DirectBuffer buffer, final int block) {
-        final ReadRequestDecoder message = readRequest.wrap(buffer, block, ReadRequestDecoder.BLOCK_LENGTH, 0);
+        final ReadRequestDecoder message = codecs.readRequestIn.wrap(buffer, block, ReadRequestDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long readId = message.readId();
         if (PeerMessage.isOutOfRange(term, readId, 0)) {
@@ -415,7 +334,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onReadReply(final int from, final DirectBuffer buffer, final int block) {
-        final ReadReplyDecoder message = readReply.wrap(buffer, block, ReadReplyDecoder.BLOCK_LENGTH, 0);
+        final ReadReplyDecoder message = codecs.readReplyIn.wrap(buffer, block, ReadReplyDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long readId = message.readId();
         final long index = message.index();
@@ -428,7 +347,7 @@ public final class PeerDispatcher implements FrameHandler {
 
     private @Nullable String onSnapshotRequest(final int from, final DirectBuffer buffer, final int block) {
         final SnapshotRequestDecoder message =
-                snapshotRequest.wrap(buffer, block, SnapshotRequestDecoder.BLOCK_LENGTH, 0);
+                codecs.snapshotRequestIn.wrap(buffer, block, SnapshotRequestDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long minIndex = message.minIndex();
         if (PeerMessage.isOutOfRange(term, minIndex, 0)) {
@@ -439,7 +358,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onLogOrigin(final int from, final DirectBuffer buffer, final int block) {
-        final LogOriginDecoder message = logOrigin.wrap(buffer, block, LogOriginDecoder.BLOCK_LENGTH, 0);
+        final LogOriginDecoder message = codecs.logOriginIn.wrap(buffer, block, LogOriginDecoder.BLOCK_LENGTH, 0);
         final long number = message.origin();
         final long index = message.index();
         final long term = message.originTerm();
@@ -455,14 +374,19 @@ public final class PeerDispatcher implements FrameHandler {
         return null;
     }
 
-    private @Nullable String onAnnouncement(final DirectBuffer buffer, final int block) {
-        final AnnouncementDecoder message = announcement.wrap(buffer, block, AnnouncementDecoder.BLOCK_LENGTH, 0);
+    static @Nullable String onAnnouncement(
+            final PeerCodecs codecs,
+            final AnnouncementHandler announcements,
+            final DirectBuffer buffer,
+            final int block) {
+        final AnnouncementDecoder message =
+                codecs.announcementIn.wrap(buffer, block, AnnouncementDecoder.BLOCK_LENGTH, 0);
         final Announcement received = new Announcement(message.nodeId(), message.generation(), message.address());
         return received.isInRange() && announcements.onAnnouncement(received) ? null : "not an address";
     }
 
     private @Nullable String onIndexReport(final int from, final DirectBuffer buffer, final int block) {
-        final IndexReportDecoder message = indexReport.wrap(buffer, block, IndexReportDecoder.BLOCK_LENGTH, 0);
+        final IndexReportDecoder message = codecs.indexReportIn.wrap(buffer, block, IndexReportDecoder.BLOCK_LENGTH, 0);
         final long heldIndex = message.heldIndex();
         final long rememberedIndex = message.rememberedIndex();
         final int commandVersion = message.commandVersion();
@@ -474,7 +398,8 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onZone(final int from, final DirectBuffer buffer, final int block) {
-        final int number = zone.wrap(buffer, block, ZoneDecoder.BLOCK_LENGTH, 0).zone();
+        final int number =
+                codecs.zoneIn.wrap(buffer, block, ZoneDecoder.BLOCK_LENGTH, 0).zone();
         if (number < 1) {
             return "number out of range";
         }
@@ -483,7 +408,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onStateHash(final int from, final DirectBuffer buffer, final int block) {
-        final StateHashDecoder message = stateHash.wrap(buffer, block, StateHashDecoder.BLOCK_LENGTH, 0);
+        final StateHashDecoder message = codecs.stateHashIn.wrap(buffer, block, StateHashDecoder.BLOCK_LENGTH, 0);
         final int commandVersion = message.commandVersion();
         final long index = message.index();
         final long hash = message.hash();
@@ -495,7 +420,8 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onExceptionCount(final int from, final DirectBuffer buffer, final int block) {
-        final ExceptionCountDecoder message = exceptionCount.wrap(buffer, block, ExceptionCountDecoder.BLOCK_LENGTH, 0);
+        final ExceptionCountDecoder message =
+                codecs.exceptionCountIn.wrap(buffer, block, ExceptionCountDecoder.BLOCK_LENGTH, 0);
         final boolean isQuestion = message.question() != 0;
         final long firstIndex = message.firstIndex();
         final long lastIndex = message.lastIndex();
@@ -507,9 +433,5 @@ public final class PeerDispatcher implements FrameHandler {
             exceptionCounts.onExceptionCount(from, isQuestion, firstIndex, lastIndex, count);
         }
         return null;
-    }
-
-    private FrameChecksum checksumOf(final int peerId) {
-        return checksums.computeIfAbsent(peerId, id -> new FrameChecksum());
     }
 }

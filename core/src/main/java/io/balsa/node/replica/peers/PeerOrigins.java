@@ -7,10 +7,10 @@ import io.balsa.log.state.Origin;
 import io.balsa.network.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.IntHashSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the origins of this node's log and of its peers' logs to the core, where {@link Origins} compares them. Logs foreign peers.
@@ -23,12 +23,22 @@ public final class PeerOrigins implements OriginHandler {
     private final int nodeId;
     private final Origins origins;
     private final LogOrigin own;
-    /** The peers that have not been sent the current origin on their current connection. */
-    private final IntHashSet untoldIds = new IntHashSet();
-    /** The last origin of each peer that was logged as foreign. */
-    private final Int2ObjectHashMap<OriginReport> logged = new Int2ObjectHashMap<>();
     /** All peers that have been connected since this node started. */
-    private int[] peerIds = {};
+    private final List<Peer> peers = new ArrayList<>(2);
+
+    static final class Peer {
+        final int id;
+
+        /** Whether the peer has been sent the current origin on its current connection. */
+        boolean isTold;
+
+        /** The last origin that was logged as foreign. */
+        private @Nullable OriginReport logged;
+
+        Peer(final int id) {
+            this.id = id;
+        }
+    }
 
     /** Connects the origin of a log to the core. */
     public PeerOrigins(final int nodeId, final Origins origins, final LogOrigin own) {
@@ -46,8 +56,8 @@ public final class PeerOrigins implements OriginHandler {
     }
 
     /** Returns a transport that sends this node's origin before any other message, and sends nothing else to a foreign peer. */
-    public Transport guard(final Transport transport, final int groupId) {
-        return new OriginTransport(transport, groupId, own, origins, () -> peerIds, untoldIds);
+    public Transport guard(final Transport transport, final int groupId, final PeerCodecs codecs) {
+        return new OriginTransport(transport, groupId, own, origins, peers, codecs);
     }
 
     /** Returns the origin of a member's log, or {@link Origin#NONE} if that origin is not committed. */
@@ -58,16 +68,30 @@ public final class PeerOrigins implements OriginHandler {
 
     private void onOwnChanged() {
         origins.onOwn(reportOf(own));
-        Arrays.stream(peerIds).forEach(untoldIds::add);
+        peers.forEach(peer -> peer.isTold = false);
+    }
+
+    static @Nullable Peer find(final List<Peer> peers, final int peerId) {
+        for (int i = 0; i < peers.size(); i++) {
+            if (peers.get(i).id == peerId) {
+                return peers.get(i);
+            }
+        }
+        return null;
+    }
+
+    private Peer peer(final int peerId) {
+        Peer peer = find(peers, peerId);
+        if (peer == null) {
+            peer = new Peer(peerId);
+            peers.add(peer);
+        }
+        return peer;
     }
 
     @Override
     public void onConnection(final int peerId) {
-        if (Arrays.stream(peerIds).noneMatch(knownId -> knownId == peerId)) {
-            peerIds = Arrays.copyOf(peerIds, peerIds.length + 1);
-            peerIds[peerIds.length - 1] = peerId;
-        }
-        untoldIds.add(peerId);
+        peer(peerId).isTold = false;
         origins.forget(peerId);
     }
 
@@ -85,7 +109,8 @@ public final class PeerOrigins implements OriginHandler {
     @Override
     public void onForeign(final int peerId) {
         final long number = origins.of(peerId).number();
-        final OriginReport before = logged.put(peerId, origins.of(peerId));
+        final OriginReport before = peer(peerId).logged;
+        peer(peerId).logged = origins.of(peerId);
         if (before == null || before.number() != number) {
             LOGGER.log(
                     Level.ERROR,

@@ -46,23 +46,9 @@ public class PeerPublisher {
     private final LogStore log;
     private final int maxAppendBytes;
 
+    private final int groupId;
+    private final PeerCodecs codecs;
     private final MessageSender sender;
-    private final LogRange range = new LogRange();
-    private final VoteRequestEncoder voteRequest = new VoteRequestEncoder();
-    private final VoteReplyEncoder voteReply = new VoteReplyEncoder();
-    private final AppendRequestEncoder appendRequest = new AppendRequestEncoder();
-    private final AppendReplyEncoder appendReply = new AppendReplyEncoder();
-    private final HeartbeatEncoder heartbeat = new HeartbeatEncoder();
-    private final HeartbeatReplyEncoder heartbeatReply = new HeartbeatReplyEncoder();
-    private final TimeoutNowEncoder timeoutNow = new TimeoutNowEncoder();
-    private final ReadRequestEncoder readRequest = new ReadRequestEncoder();
-    private final ReadReplyEncoder readReply = new ReadReplyEncoder();
-    private final SnapshotRequestEncoder snapshotRequest = new SnapshotRequestEncoder();
-    private final IndexReportEncoder indexReport = new IndexReportEncoder();
-    private final StateHashEncoder stateHash = new StateHashEncoder();
-    private final ExceptionCountEncoder exceptionCount = new ExceptionCountEncoder();
-    private final ZoneEncoder zone = new ZoneEncoder();
-    private final WitnessEntries witnessEntries = new WitnessEntries();
 
     private IntPredicate isWitness = peerId -> false;
 
@@ -73,6 +59,16 @@ public class PeerPublisher {
      * @param maxAppendBytes maximum number of bytes of entries in one append request, at least 1; a larger entry is sent alone
      */
     public PeerPublisher(final Transport transport, final LogStore log, final int groupId, final int maxAppendBytes) {
+        this(transport, log, groupId, maxAppendBytes, new PeerCodecs());
+    }
+
+    /** Creates a publisher that shares its codecs with other groups. */
+    public PeerPublisher(
+            final Transport transport,
+            final LogStore log,
+            final int groupId,
+            final int maxAppendBytes,
+            final PeerCodecs codecs) {
         if (maxAppendBytes < 1) {
             throw new IllegalArgumentException(
                     "append size out of range: maxAppendBytes=" + maxAppendBytes + "; use at least 1");
@@ -80,7 +76,9 @@ public class PeerPublisher {
         this.transport = transport;
         this.log = log;
         this.maxAppendBytes = maxAppendBytes;
-        sender = new MessageSender(transport, groupId, MAX_HEAD_LENGTH);
+        this.groupId = groupId;
+        this.codecs = codecs;
+        sender = codecs.sender;
     }
 
     /**
@@ -112,9 +110,9 @@ public class PeerPublisher {
             final long lastTerm,
             final long commitIndex,
             final long commitTerm) {
-        voteRequest
+        codecs.voteRequestOut
                 .wrap(
-                        sender.begin(VoteRequestEncoder.TEMPLATE_ID, VoteRequestEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, VoteRequestEncoder.TEMPLATE_ID, VoteRequestEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .priority(priority)
@@ -122,8 +120,8 @@ public class PeerPublisher {
                 .lastTerm(lastTerm)
                 .commitIndex(commitIndex)
                 .commitTerm(commitTerm);
-        voteRequest.flags().preVote(preVote).leadershipTransfer(leadershipTransfer);
-        return sender.send(peerId);
+        codecs.voteRequestOut.flags().preVote(preVote).leadershipTransfer(leadershipTransfer);
+        return sender.send(transport, peerId);
     }
 
     /** Answers a vote request; see {@link io.balsa.consensus.RaftOutput#sendVoteReply}. */
@@ -134,15 +132,15 @@ public class PeerPublisher {
             final boolean granted,
             final long commitIndex,
             final long commitTerm) {
-        voteReply
+        codecs.voteReplyOut
                 .wrap(
-                        sender.begin(VoteReplyEncoder.TEMPLATE_ID, VoteReplyEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, VoteReplyEncoder.TEMPLATE_ID, VoteReplyEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .commitIndex(commitIndex)
                 .commitTerm(commitTerm);
-        voteReply.flags().preVote(preVote).granted(granted);
-        return sender.send(peerId);
+        codecs.voteReplyOut.flags().preVote(preVote).granted(granted);
+        return sender.send(transport, peerId);
     }
 
     /**
@@ -160,13 +158,14 @@ public class PeerPublisher {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (sender.version(peerId) == ProtocolVersions.NONE) {
+        if (transport.version(peerId) == ProtocolVersions.NONE) {
             return Taken.NOTHING;
         }
+        final LogRange range = codecs.sentRange;
         final int sentCount = entryCount == 0 ? 0 : log.map(prevIndex + 1, entryCount, maxAppendBytes, range);
-        appendRequest
+        codecs.appendRequestOut
                 .wrap(
-                        sender.begin(AppendRequestEncoder.TEMPLATE_ID, AppendRequestEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, AppendRequestEncoder.TEMPLATE_ID, AppendRequestEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .entryCount(sentCount)
                 .term(term)
@@ -176,11 +175,11 @@ public class PeerPublisher {
                 .commitIndex(commitIndex)
                 .readRound(readRound);
         if (sentCount == 0) {
-            return sender.send(peerId) ? Taken.of(0, 0) : Taken.NOTHING;
+            return sender.send(transport, peerId) ? Taken.of(0, 0) : Taken.NOTHING;
         }
-        final ByteBuffer entries = isWitness.test(peerId) ? witnessEntries.toSend(range) : range.bytes();
+        final ByteBuffer entries = isWitness.test(peerId) ? codecs.sentToWitness.toSend(range) : range.bytes();
         final int length = entries.remaining();
-        if (!sender.send(peerId, entries)) {
+        if (!sender.send(transport, peerId, entries)) {
             return Taken.NOTHING;
         }
         onEntriesSent(prevIndex + sentCount);
@@ -201,75 +200,75 @@ public class PeerPublisher {
             final long hintIndex,
             final long hintTerm,
             final long readRound) {
-        appendReply
+        codecs.appendReplyOut
                 .wrap(
-                        sender.begin(AppendReplyEncoder.TEMPLATE_ID, AppendReplyEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, AppendReplyEncoder.TEMPLATE_ID, AppendReplyEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .index(index)
                 .hintIndex(hintIndex)
                 .hintTerm(hintTerm)
                 .readRound(readRound);
-        appendReply.flags().rejected(rejected);
-        return sender.send(peerId);
+        codecs.appendReplyOut.flags().rejected(rejected);
+        return sender.send(transport, peerId);
     }
 
     /** Sends a heartbeat; see {@link io.balsa.consensus.RaftOutput#sendHeartbeat}. */
     public boolean sendHeartbeat(final int peerId, final long term, final long commitIndex, final long readRound) {
-        heartbeat
+        codecs.heartbeatOut
                 .wrap(
-                        sender.begin(HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .commitIndex(commitIndex)
                 .readRound(readRound);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Answers a heartbeat; see {@link io.balsa.consensus.RaftOutput#sendHeartbeatReply}. */
     public boolean sendHeartbeatReply(final int peerId, final long term, final long readRound) {
-        heartbeatReply
+        codecs.heartbeatReplyOut
                 .wrap(
-                        sender.begin(HeartbeatReplyEncoder.TEMPLATE_ID, HeartbeatReplyEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, HeartbeatReplyEncoder.TEMPLATE_ID, HeartbeatReplyEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .readRound(readRound);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Asks the leader to confirm reads; see {@link io.balsa.consensus.RaftOutput#sendReadRequest}. */
     public boolean sendReadRequest(final int peerId, final long term, final long readId, final boolean unanimous) {
-        readRequest
+        codecs.readRequestOut
                 .wrap(
-                        sender.begin(ReadRequestEncoder.TEMPLATE_ID, ReadRequestEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, ReadRequestEncoder.TEMPLATE_ID, ReadRequestEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .readId(readId);
-        readRequest.flags().unanimous(unanimous);
-        return sender.send(peerId);
+        codecs.readRequestOut.flags().unanimous(unanimous);
+        return sender.send(transport, peerId);
     }
 
     /** Confirms a follower's reads; see {@link io.balsa.consensus.RaftOutput#sendReadReply}. */
     public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
-        readReply
+        codecs.readReplyOut
                 .wrap(
-                        sender.begin(ReadReplyEncoder.TEMPLATE_ID, ReadReplyEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, ReadReplyEncoder.TEMPLATE_ID, ReadReplyEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .readId(readId)
                 .index(index);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Asks the leader for a snapshot; see {@link io.balsa.consensus.RaftOutput#sendSnapshotRequest}. */
     public boolean sendSnapshotRequest(final int peerId, final long term, final long minIndex) {
-        snapshotRequest
+        codecs.snapshotRequestOut
                 .wrap(
-                        sender.begin(SnapshotRequestEncoder.TEMPLATE_ID, SnapshotRequestEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, SnapshotRequestEncoder.TEMPLATE_ID, SnapshotRequestEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .minIndex(minIndex);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /**
@@ -278,14 +277,14 @@ public class PeerPublisher {
      */
     public boolean sendIndexReport(
             final int peerId, final long heldIndex, final long rememberedIndex, final int commandVersion) {
-        indexReport
+        codecs.indexReportOut
                 .wrap(
-                        sender.begin(IndexReportEncoder.TEMPLATE_ID, IndexReportEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, IndexReportEncoder.TEMPLATE_ID, IndexReportEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .heldIndex(heldIndex)
                 .rememberedIndex(rememberedIndex)
                 .commandVersion(commandVersion);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /**
@@ -293,42 +292,45 @@ public class PeerPublisher {
      * has no zones, sends nothing and returns true.
      */
     public boolean sendZone(final int peerId, final int number) {
-        final int version = sender.version(peerId);
-        zone.wrap(sender.begin(ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
+        final int version = transport.version(peerId);
+        codecs.zoneOut
+                .wrap(
+                        sender.begin(groupId, ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
                 .zone(number);
-        return (version != ProtocolVersions.NONE && !Feature.ZONES.isIn(version)) || sender.send(peerId);
+        return (version != ProtocolVersions.NONE && !Feature.ZONES.isIn(version)) || sender.send(transport, peerId);
     }
 
     /** See {@link IndexReportHandler#onLagging}. Sends nothing to a peer of an older release. */
     void sendLagging(final int peerId) {
-        sender.begin(LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
-        sender.send(peerId);
+        sender.begin(groupId, LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
+        sender.send(transport, peerId);
     }
 
     /** Sends a hash of this node's state; see {@link StateHashHandler#onStateHash}. */
     public boolean sendStateHash(final int peerId, final int commandVersion, final long index, final long hash) {
-        stateHash
+        codecs.stateHashOut
                 .wrap(
-                        sender.begin(StateHashEncoder.TEMPLATE_ID, StateHashEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, StateHashEncoder.TEMPLATE_ID, StateHashEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .commandVersion(commandVersion)
                 .index(index)
                 .hash(hash);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Sends a number of exceptions; see {@link ExceptionCountHandler#onExceptionCount}. If it is lost, the question is repeated. */
     public void sendExceptionCount(
             final int peerId, final boolean isQuestion, final long firstIndex, final long lastIndex, final long count) {
-        exceptionCount
+        codecs.exceptionCountOut
                 .wrap(
-                        sender.begin(ExceptionCountEncoder.TEMPLATE_ID, ExceptionCountEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, ExceptionCountEncoder.TEMPLATE_ID, ExceptionCountEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .question(isQuestion ? 1 : 0)
                 .firstIndex(firstIndex)
                 .lastIndex(lastIndex)
                 .exceptions(count);
-        sender.send(peerId);
+        sender.send(transport, peerId);
     }
 
     /** Returns the protocol version that is used with a peer; see {@link Transport#version}. */
@@ -338,11 +340,11 @@ public class PeerPublisher {
 
     /** Asks a follower to start an election immediately; see {@link io.balsa.consensus.RaftOutput#sendTimeoutNow}. */
     public boolean sendTimeoutNow(final int peerId, final long term) {
-        timeoutNow
+        codecs.timeoutNowOut
                 .wrap(
-                        sender.begin(TimeoutNowEncoder.TEMPLATE_ID, TimeoutNowEncoder.BLOCK_LENGTH),
+                        sender.begin(groupId, TimeoutNowEncoder.TEMPLATE_ID, TimeoutNowEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 }

@@ -21,20 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotMessages {
     private final SnapshotMessageHandler handler;
     private final Origins origins;
-    private final SnapshotOfferDecoder offer = new SnapshotOfferDecoder();
-    private final SnapshotPullDecoder pull = new SnapshotPullDecoder();
-    private final SnapshotPartDecoder part = new SnapshotPartDecoder();
-    private final SnapshotGoneDecoder gone = new SnapshotGoneDecoder();
-    private final SnapshotEndedDecoder ended = new SnapshotEndedDecoder();
+    private final PeerCodecs codecs;
 
-    SnapshotMessages(final SnapshotMessageHandler handler, final Origins origins) {
+    SnapshotMessages(final SnapshotMessageHandler handler, final Origins origins, final PeerCodecs codecs) {
+        this.codecs = codecs;
         this.origins = origins;
         this.handler = handler;
     }
 
     @Nullable
     String onOffer(final int from, final DirectBuffer buffer, final int block) {
-        final SnapshotOfferDecoder message = offer.wrap(buffer, block, SnapshotOfferDecoder.BLOCK_LENGTH, 0);
+        final SnapshotOfferDecoder message =
+                codecs.snapshotOfferIn.wrap(buffer, block, SnapshotOfferDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
@@ -52,7 +50,8 @@ final class SnapshotMessages {
 
     @Nullable
     String onPull(final int from, final DirectBuffer buffer, final int block) {
-        final SnapshotPullDecoder message = pull.wrap(buffer, block, SnapshotPullDecoder.BLOCK_LENGTH, 0);
+        final SnapshotPullDecoder message =
+                codecs.snapshotPullIn.wrap(buffer, block, SnapshotPullDecoder.BLOCK_LENGTH, 0);
         final int fromPart = message.fromPart();
         final int partCount = message.partCount();
         final SnapshotId id =
@@ -65,21 +64,23 @@ final class SnapshotMessages {
     }
 
     @Nullable
-    String onPart(final int from, final DirectBuffer buffer, final int block, final int bodyLength) {
-        final SnapshotPartDecoder message = part.wrap(buffer, block, SnapshotPartDecoder.BLOCK_LENGTH, 0);
+    String onPart(final int from, final DirectBuffer buffer, final int block, final int body, final int bodyLength) {
+        final SnapshotPartDecoder message =
+                codecs.snapshotPartIn.wrap(buffer, block, SnapshotPartDecoder.BLOCK_LENGTH, 0);
         final int number = message.number();
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         if (isImpossible(id) || number < 0 || bodyLength == 0) {
             return "invalid part of a snapshot";
         }
-        handler.onSnapshotPart(from, id, number, buffer, block + SnapshotPartDecoder.BLOCK_LENGTH, bodyLength);
+        handler.onSnapshotPart(from, id, number, buffer, body, bodyLength);
         return null;
     }
 
     @Nullable
     String onGone(final int from, final DirectBuffer buffer, final int block) {
-        final SnapshotGoneDecoder message = gone.wrap(buffer, block, SnapshotGoneDecoder.BLOCK_LENGTH, 0);
+        final SnapshotGoneDecoder message =
+                codecs.snapshotGoneIn.wrap(buffer, block, SnapshotGoneDecoder.BLOCK_LENGTH, 0);
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         if (id.index() != 0 && isImpossible(id)) {
@@ -91,7 +92,8 @@ final class SnapshotMessages {
 
     @Nullable
     String onEnded(final int from, final DirectBuffer buffer, final int block) {
-        final SnapshotEndedDecoder message = ended.wrap(buffer, block, SnapshotEndedDecoder.BLOCK_LENGTH, 0);
+        final SnapshotEndedDecoder message =
+                codecs.snapshotEndedIn.wrap(buffer, block, SnapshotEndedDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
         final long index = message.index();
         if (PeerMessage.isOutOfRange(term, 0, 0) || index < 1) {

@@ -18,14 +18,11 @@ import java.nio.ByteBuffer;
  * message was not accepted, because the peer is not connected or its queue is full.
  */
 public final class SnapshotPublisher {
-    private static final int MAX_HEAD_LENGTH = PeerMessage.BLOCK_OFFSET + SnapshotOfferEncoder.BLOCK_LENGTH;
 
+    private final Transport transport;
+    private final int groupId;
+    private final PeerCodecs codecs;
     private final MessageSender sender;
-    private final SnapshotOfferEncoder offer = new SnapshotOfferEncoder();
-    private final SnapshotPullEncoder pull = new SnapshotPullEncoder();
-    private final SnapshotPartEncoder part = new SnapshotPartEncoder();
-    private final SnapshotGoneEncoder gone = new SnapshotGoneEncoder();
-    private final SnapshotEndedEncoder ended = new SnapshotEndedEncoder();
 
     /**
      * Creates the publisher of a group.
@@ -33,7 +30,15 @@ public final class SnapshotPublisher {
      * @param groupId id of the Raft group, which every message contains
      */
     public SnapshotPublisher(final Transport transport, final int groupId) {
-        sender = new MessageSender(transport, groupId, MAX_HEAD_LENGTH);
+        this(transport, groupId, new PeerCodecs());
+    }
+
+    /** Creates a publisher that shares its codecs with other groups. */
+    public SnapshotPublisher(final Transport transport, final int groupId, final PeerCodecs codecs) {
+        this.transport = transport;
+        this.groupId = groupId;
+        this.codecs = codecs;
+        sender = codecs.sender;
     }
 
     /**
@@ -50,12 +55,12 @@ public final class SnapshotPublisher {
      * transfer has failed.
      */
     public boolean isConnected(final int peerId) {
-        return sender.version(peerId) != ProtocolVersions.NONE;
+        return transport.version(peerId) != ProtocolVersions.NONE;
     }
 
     /** Returns the protocol version of the connection to a peer; see {@link Transport#version}. */
     public int version(final int peerId) {
-        return sender.version(peerId);
+        return transport.version(peerId);
     }
 
     /**
@@ -65,8 +70,9 @@ public final class SnapshotPublisher {
      *     any snapshot with at least this index. The value is from 1 to the index of the offered snapshot
      */
     public boolean sendOffer(final int peerId, final long term, final SnapshotId id, final long leastIndex) {
-        offer.wrap(
-                        sender.begin(SnapshotOfferEncoder.TEMPLATE_ID, SnapshotOfferEncoder.BLOCK_LENGTH),
+        codecs.snapshotOfferOut
+                .wrap(
+                        sender.begin(groupId, SnapshotOfferEncoder.TEMPLATE_ID, SnapshotOfferEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .index(id.index())
@@ -74,13 +80,14 @@ public final class SnapshotPublisher {
                 .writer(id.writer())
                 .length(id.length())
                 .leastIndex(leastIndex);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Requests parts of a snapshot. */
     public boolean sendPull(final int peerId, final SnapshotId id, final int fromPart, final int partCount) {
-        pull.wrap(
-                        sender.begin(SnapshotPullEncoder.TEMPLATE_ID, SnapshotPullEncoder.BLOCK_LENGTH),
+        codecs.snapshotPullOut
+                .wrap(
+                        sender.begin(groupId, SnapshotPullEncoder.TEMPLATE_ID, SnapshotPullEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .fromPart(fromPart)
                 .index(id.index())
@@ -88,7 +95,7 @@ public final class SnapshotPublisher {
                 .writer(id.writer())
                 .length(id.length())
                 .partCount(partCount);
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /**
@@ -97,15 +104,16 @@ public final class SnapshotPublisher {
      * @param bytes the part, from position to limit
      */
     public boolean sendPart(final int peerId, final SnapshotId id, final int number, final ByteBuffer bytes) {
-        part.wrap(
-                        sender.begin(SnapshotPartEncoder.TEMPLATE_ID, SnapshotPartEncoder.BLOCK_LENGTH),
+        codecs.snapshotPartOut
+                .wrap(
+                        sender.begin(groupId, SnapshotPartEncoder.TEMPLATE_ID, SnapshotPartEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .number(number)
                 .index(id.index())
                 .snapshotTerm(id.term())
                 .writer(id.writer())
                 .length(id.length());
-        return sender.send(peerId, bytes);
+        return sender.send(transport, peerId, bytes);
     }
 
     /**
@@ -114,24 +122,26 @@ public final class SnapshotPublisher {
      * @param id id of the newest snapshot of this node; the index in the id is 0 if this node has no snapshot
      */
     public boolean sendGone(final int peerId, final SnapshotId id) {
-        gone.wrap(
-                        sender.begin(SnapshotGoneEncoder.TEMPLATE_ID, SnapshotGoneEncoder.BLOCK_LENGTH),
+        codecs.snapshotGoneOut
+                .wrap(
+                        sender.begin(groupId, SnapshotGoneEncoder.TEMPLATE_ID, SnapshotGoneEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .index(id.index())
                 .snapshotTerm(id.term())
                 .writer(id.writer())
                 .length(id.length());
-        return sender.send(peerId);
+        return sender.send(transport, peerId);
     }
 
     /** Reports whether the transfer of an offered snapshot succeeded. */
     public boolean sendEnded(final int peerId, final long term, final long index, final boolean succeeded) {
-        ended.wrap(
-                        sender.begin(SnapshotEndedEncoder.TEMPLATE_ID, SnapshotEndedEncoder.BLOCK_LENGTH),
+        codecs.snapshotEndedOut
+                .wrap(
+                        sender.begin(groupId, SnapshotEndedEncoder.TEMPLATE_ID, SnapshotEndedEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .term(term)
                 .index(index);
-        ended.flags().succeeded(succeeded);
-        return sender.send(peerId);
+        codecs.snapshotEndedOut.flags().succeeded(succeeded);
+        return sender.send(transport, peerId);
     }
 }

@@ -58,7 +58,8 @@ class PeerOriginsTest {
             StateHashHandler.NONE,
             AnnouncementHandler.NONE,
             GROUP,
-            new NetworkCounters());
+            new NetworkCounters(),
+            new PeerCodecs());
 
     private final MemoryLogStore newLog = new MemoryLogStore(16, 1024);
     private final CapturingTransport transport = new CapturingTransport();

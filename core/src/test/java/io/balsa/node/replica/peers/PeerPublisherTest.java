@@ -38,7 +38,8 @@ class PeerPublisherTest {
             received,
             AnnouncementHandler.NONE,
             GROUP,
-            counters);
+            counters,
+            new PeerCodecs());
 
     @Test
     void shouldArriveUnchangedWhenVoteRequest() {

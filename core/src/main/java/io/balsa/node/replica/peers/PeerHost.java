@@ -1,0 +1,90 @@
+package io.balsa.node.replica.peers;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.IntArrayQueue;
+
+/**
+ * The current connection to another host, as one loop sees it: which loops of that host are running, and how the groups share its queue.
+ *
+ * <p>While the queue is short, any message may enter. Otherwise each group may have only one message with entries or a snapshot part in
+ * it, and long ones wait in turn. So a group that floods delays the others by about one message.
+ *
+ * <p>Threading: the loop.
+ */
+final class PeerHost {
+    /** A queue below this length counts as short. */
+    static final int SHORT_QUEUE_BYTES = 64 << 10;
+
+    /** A body up to this length may enter a long queue. */
+    static final int SHORT_BODY_BYTES = 4 << 10;
+
+    /** The signs of life of one loop of the other host. */
+    static final class Pulse {
+        private long silentNs;
+        private boolean isSilent;
+
+        void onHeard() {
+            silentNs = 0;
+        }
+
+        boolean isSilent() {
+            return isSilent;
+        }
+    }
+
+    final int id;
+
+    /** The groups whose {@code Link} message must still be sent. */
+    final IntArrayQueue untoldGroups = new IntArrayQueue();
+
+    /** The groups that wait for a short queue, in the order of their turns. */
+    final IntArrayQueue waitingGroups = new IntArrayQueue();
+
+    /** Whether a message of group 0 has arrived. Only used for a peer that is a {@code RaftNode}. */
+    boolean hasSpoken;
+
+    /** Total length of the messages that the groups have put into the queue. */
+    long sentBytes;
+
+    private final List<Pulse> pulses = new ArrayList<>();
+
+    PeerHost(final int id) {
+        this.id = id;
+    }
+
+    /** Returns whether the peer has shown that it is a host with many groups. */
+    boolean hasGroups() {
+        return !pulses.isEmpty();
+    }
+
+    Pulse pulse(final int loop) {
+        while (pulses.size() <= loop) {
+            pulses.add(new Pulse());
+        }
+        return pulses.get(loop);
+    }
+
+    /** Lets time pass. Returns whether a loop has fallen silent, or is heard again. */
+    boolean age(final long elapsedNs, final long limitNs) {
+        boolean isChanged = false;
+        for (int i = 0; i < pulses.size(); i++) {
+            final Pulse pulse = pulses.get(i);
+            final boolean isSilent = pulse.silentNs >= limitNs;
+            isChanged |= isSilent != pulse.isSilent;
+            pulse.isSilent = isSilent;
+            pulse.silentNs += elapsedNs;
+        }
+        return isChanged;
+    }
+
+    /**
+     * Returns whether a message with a body may enter the queue.
+     *
+     * @param previousEnd {@link #sentBytes} after the group's previous message with a body
+     */
+    boolean admits(final int queuedBytes, final int bodyLength, final long previousEnd) {
+        return queuedBytes < SHORT_QUEUE_BYTES
+                || (bodyLength <= SHORT_BODY_BYTES && previousEnd <= Math.max(0, sentBytes - queuedBytes));
+    }
+}

@@ -1,0 +1,390 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.codec.sbe.peer.AnnouncementDecoder;
+import io.balsa.codec.sbe.peer.HostBeatDecoder;
+import io.balsa.codec.sbe.peer.HostBeatEncoder;
+import io.balsa.codec.sbe.peer.LinkDecoder;
+import io.balsa.codec.sbe.peer.LinkEncoder;
+import io.balsa.network.Announcement;
+import io.balsa.network.Feature;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerAddress;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.Transport;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares the connections of a host among the replicas of one loop. It stands between the loop and its transport, in both directions.
+ *
+ * <p>The router passes each message to the replica of its group, if their {@linkplain ReplicaLinks link} is open. It drops all other
+ * messages: they create nothing, and get no answer. No message ever waits for its replica, so a group cannot block a connection.
+ *
+ * <p>Threading: the loop. Allocates memory only when connections or replicas come and go.
+ */
+public final class PeerRouter implements FrameHandler, Transport {
+    /**
+     * Links that a loop offers to one host per tick. Each link wakes two replicas, so a new connection must not open all at once. With
+     * 10,000 groups, the reports still arrive within the election timeout for which a restarted replica does not vote.
+     */
+    static final int LINKS_PER_TICK = 512;
+
+    /** Waiting groups that get a turn in one cycle. Few enough that the first in line finds the queue still short. */
+    private static final int TURNS_PER_CYCLE = 4;
+
+    private static final int MAX_LOOPS = 1024;
+
+    private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
+    private final List<PeerHost> hosts = new ArrayList<>();
+    private final PeerCodecs codecs = new PeerCodecs();
+    private final int loop;
+    private final AnnouncementHandler addresses;
+    private final NetworkCounters counters;
+    private final long tickNs;
+    private final long beatNs;
+    private final long silenceNs;
+
+    private @Nullable Transport transport;
+    private long lastToken;
+    private long tickAtNs;
+    private long sinceBeatNs;
+
+    /**
+     * Creates the router of a loop. Pass it to the transport as its handler, and then call {@link #connect}.
+     *
+     * @param loop number of the loop in its host, from 0
+     */
+    public PeerRouter(
+            final NodeConfig config,
+            final int loop,
+            final AnnouncementHandler addresses,
+            final NetworkCounters counters) {
+        this.loop = loop;
+        lastToken = (long) loop << 48;
+        this.addresses = addresses;
+        this.counters = counters;
+        tickNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS));
+        beatNs = beatTicks(config) * tickNs;
+        silenceNs = config.get(NodeSetting.ELECTION_TICKS) * tickNs;
+    }
+
+    /** Returns the ticks between two beats. A loop must call {@link #doWork} at least that often. */
+    public static int beatTicks(final NodeConfig config) {
+        return Math.max(
+                1, Math.min(config.getInt(NodeSetting.HEARTBEAT_TICKS), config.getInt(NodeSetting.ELECTION_TICKS) / 4));
+    }
+
+    /** Sets the transport, and makes it batch its writes. From now on, the loop uses this router as its transport. */
+    public void connect(final Transport connections, final long nowNs) {
+        transport = connections;
+        tickAtNs = nowNs;
+        connections.batchWrites();
+    }
+
+    public PeerCodecs codecs() {
+        return codecs;
+    }
+
+    /** Adds a replica. Its handler gets no call before this method returns. Closing the result removes the replica. */
+    public ReplicaLinks add(final int groupId, final FrameHandler handler, final ReplicaLinks.Owner owner) {
+        final ReplicaLinks replica = new ReplicaLinks(this, groupId, ++lastToken, handler, owner);
+        replicas.put(groupId, replica);
+        hosts.forEach(host -> host.untoldGroups.addInt(groupId));
+        return replica;
+    }
+
+    void remove(final ReplicaLinks replica) {
+        if (replicas.remove(replica.groupId, replica)) {
+            hosts.forEach(host -> host.untoldGroups.addInt(replica.groupId));
+        }
+    }
+
+    // ---- From the transport
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        onPeerDisconnected(peerId);
+        final PeerHost host = new PeerHost(peerId);
+        hosts.add(host);
+        hostById.put(peerId, host);
+        replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
+        addresses.onPeerConnected(peerId);
+    }
+
+    @Override
+    public void onPeerDisconnected(final int peerId) {
+        if (!hosts.remove(hostById.remove(peerId))) {
+            return;
+        }
+        for (final ReplicaLinks replica : List.copyOf(replicas.values())) {
+            try {
+                replica.end(peerId);
+            } catch (final RuntimeException | Error e) {
+                replica.owner.fail(e);
+            }
+        }
+    }
+
+    @Override
+    public boolean onIntroduction(final Announcement announcement) {
+        return addresses.onIntroduction(announcement);
+    }
+
+    @Override
+    public void onPartReceived(final int from, final int templateId, final int groupId) {
+        final ReplicaLinks replica = replicas.get(groupId);
+        if (replica != null && tryHear(replica, from)) {
+            replica.handler.onPartReceived(from, templateId);
+        }
+    }
+
+    @Override
+    public boolean onFrame(final int from, final DirectBuffer buffer, final int offset, final int length) {
+        final ReplicaLinks replica = replicas.get(PeerMessage.groupId(buffer, offset, length));
+        if (replica == null) {
+            return onUnlinked(null, from, buffer, offset, length);
+        }
+        final int templateId = PeerMessage.templateId(buffer, offset);
+        try {
+            return templateId != LinkDecoder.TEMPLATE_ID
+                            && templateId != AnnouncementDecoder.TEMPLATE_ID
+                            && tryHear(replica, from)
+                    ? replica.handler.onFrame(from, buffer, offset, length)
+                    : onUnlinked(replica, from, buffer, offset, length);
+        } catch (final RuntimeException | Error e) {
+            replica.owner.fail(e);
+            return true;
+        }
+    }
+
+    private static boolean tryHear(final ReplicaLinks replica, final int from) {
+        final ReplicaLinks.Link link = replica.find(from);
+        if (link == null || !link.isOpen) {
+            return false;
+        }
+        if (link.pulse != null) {
+            link.pulse.onHeard();
+        }
+        replica.owner.markReady();
+        return true;
+    }
+
+    /** Handles a message that does not pass through an open link. */
+    private boolean onUnlinked(
+            final @Nullable ReplicaLinks replica,
+            final int from,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final PeerHost host = hostById.get(from);
+        final int block = offset + PeerMessage.BLOCK_OFFSET;
+        String fault = MessageCheck.checkHead(buffer, offset, length, codecs.check.checksumOf(from));
+        if (fault == null && host != null) {
+            switch (PeerMessage.templateId(buffer, offset)) {
+                case HostBeatDecoder.TEMPLATE_ID ->
+                    fault = onBeat(
+                            host,
+                            codecs.hostBeatIn
+                                    .wrap(buffer, block, HostBeatDecoder.BLOCK_LENGTH, 0)
+                                    .loop());
+                case LinkDecoder.TEMPLATE_ID ->
+                    fault = onLink(host, replica, codecs.linkIn.wrap(buffer, block, LinkDecoder.BLOCK_LENGTH, 0));
+                case AnnouncementDecoder.TEMPLATE_ID ->
+                    fault = PeerDispatcher.onAnnouncement(codecs, addresses, buffer, block);
+                default -> {
+                    return host.hasGroups()
+                            || PeerMessage.groupId(buffer, offset, length) != 0
+                            || onNodeMessage(host, replica, buffer, offset, length);
+                }
+            }
+        }
+        return fault == null || MessageCheck.reject(from, fault, length, counters);
+    }
+
+    private static @Nullable String onBeat(final PeerHost host, final int peerLoop) {
+        if (peerLoop < 0 || peerLoop >= MAX_LOOPS) {
+            return "number out of range";
+        }
+        host.pulse(peerLoop).onHeard();
+        return null;
+    }
+
+    private static @Nullable String onLink(
+            final PeerHost host, final @Nullable ReplicaLinks replica, final LinkDecoder message) {
+        final String fault = onBeat(host, message.loop());
+        if (fault == null && replica != null) {
+            if (message.senderToken() == 0) {
+                replica.end(host.id);
+            } else {
+                replica.onLink(host, host.pulse(message.loop()), message.senderToken(), message.receiverToken());
+            }
+        }
+        return fault;
+    }
+
+    /**
+     * Links group 0 with a {@code RaftNode}, so that a cluster can turn into hosts node by node. Such a peer sends its origin and report only
+     * at the start of a connection. If the replica has missed them, the result is false, and the peer connects again.
+     */
+    private static boolean onNodeMessage(
+            final PeerHost host,
+            final @Nullable ReplicaLinks replica,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final boolean isFirst = !host.hasSpoken;
+        host.hasSpoken = true;
+        if (replica == null || !isFirst) {
+            return replica == null;
+        }
+        replica.onLink(host, null, 0, replica.token);
+        return replica.handler.onFrame(host.id, buffer, offset, length);
+    }
+
+    // ---- From the loop
+
+    @Override
+    public int doWork(final long nowNs) {
+        int work = transport().doWork(nowNs);
+        if (nowNs - tickAtNs >= tickNs) {
+            final long elapsedNs = (nowNs - tickAtNs) / tickNs * tickNs;
+            tickAtNs += elapsedNs;
+            // After a pause of this loop, the beats of the others may still be unread.
+            tick(Math.min(elapsedNs, beatNs));
+        }
+        for (int i = 0; i < hosts.size(); i++) {
+            work += giveTurns(hosts.get(i));
+        }
+        return work;
+    }
+
+    private void tick(final long elapsedNs) {
+        sinceBeatNs += elapsedNs;
+        final boolean isBeatDue = sinceBeatNs >= beatNs;
+        sinceBeatNs %= beatNs;
+        for (int i = hosts.size() - 1; i >= 0; i--) {
+            final PeerHost host = hosts.get(i);
+            if (isBeatDue) {
+                codecs.hostBeatOut
+                        .wrap(
+                                codecs.sender.begin(
+                                        PeerMessage.ALL_GROUPS,
+                                        HostBeatEncoder.TEMPLATE_ID,
+                                        HostBeatEncoder.BLOCK_LENGTH),
+                                PeerMessage.BLOCK_OFFSET)
+                        .loop(loop);
+                codecs.sender.send(this, host.id);
+            }
+            if (host.age(elapsedNs, silenceNs)) {
+                wakeLinked(host);
+            }
+            for (long left = LINKS_PER_TICK * (elapsedNs / tickNs);
+                    left > 0 && !host.untoldGroups.isEmpty() && tryTell(host, host.untoldGroups.peekInt());
+                    left--) {
+                host.untoldGroups.pollInt();
+            }
+        }
+    }
+
+    private void wakeLinked(final PeerHost host) {
+        for (final ReplicaLinks replica : replicas.values()) {
+            if (replica.find(host.id) != null) {
+                replica.owner.markReady();
+            }
+        }
+    }
+
+    /** Sends the current {@code Link} message of a group, unless the peer needs none. Returns false if the queue is full. */
+    boolean tryTell(final PeerHost host, final int groupId) {
+        final ReplicaLinks replica = replicas.get(groupId);
+        final ReplicaLinks.Link link = replica == null ? null : replica.find(host.id);
+        if ((link != null && link.isTold) || Feature.GROUPS.isBlockedBy(version(host.id))) {
+            return true;
+        }
+        codecs.linkOut
+                .wrap(
+                        codecs.sender.begin(groupId, LinkEncoder.TEMPLATE_ID, LinkEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .loop(loop)
+                .senderToken(replica == null ? 0 : replica.token)
+                .receiverToken(link == null ? 0 : link.peerToken);
+        final boolean isSent = codecs.sender.send(this, host.id);
+        if (link != null) {
+            link.isTold = isSent;
+        }
+        return isSent;
+    }
+
+    private int giveTurns(final PeerHost host) {
+        int count = 0;
+        for (;
+                count < TURNS_PER_CYCLE
+                        && !host.waitingGroups.isEmpty()
+                        && queuedBytes(host.id) < PeerHost.SHORT_QUEUE_BYTES;
+                count++) {
+            final ReplicaLinks replica = replicas.get(host.waitingGroups.pollInt());
+            final ReplicaLinks.Link link = replica == null ? null : replica.find(host.id);
+            if (replica != null && link != null) {
+                link.isWaiting = false;
+                replica.owner.markReady();
+            }
+        }
+        return count;
+    }
+
+    @Override
+    public boolean offer(
+            final int peerId, final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
+        return transport().offer(peerId, message, offset, length, body);
+    }
+
+    @Override
+    public void flush() {
+        transport().flush();
+    }
+
+    @Override
+    public int queuedBytes(final int peerId) {
+        return transport().queuedBytes(peerId);
+    }
+
+    @Override
+    public int version(final int peerId) {
+        return transport().version(peerId);
+    }
+
+    @Override
+    public void setPeers(final Collection<PeerAddress> peers) {
+        transport().setPeers(peers);
+        for (final PeerHost host : List.copyOf(hosts)) {
+            if (!isConnected(host.id)) {
+                onPeerDisconnected(host.id);
+            }
+        }
+    }
+
+    @Override
+    public void introduce(final Announcement own) {
+        transport().introduce(own);
+    }
+
+    @Override
+    public void close() {
+        transport().close();
+    }
+
+    private Transport transport() {
+        return Objects.requireNonNull(transport, "not connected");
+    }
+}

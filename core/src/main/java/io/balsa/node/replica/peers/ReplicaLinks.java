@@ -1,0 +1,176 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
+import io.balsa.codec.sbe.peer.ZoneDecoder;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects one replica with the replicas of its group on other hosts. To the replica, each <em>link</em> is a connection of its own: it
+ * begins with the origin and the report, and ends when either replica stops.
+ *
+ * <pre>
+ *   replica with token a                  replica with token b
+ *            ------------ Link(a, 0) ------------>               dropped if the host has no such replica
+ *   open     &lt;----------- Link(b, a) -------------
+ *            ------------ Link(a, b) ------------>   open
+ *   stops    ------------ Link(0, 0) ------------>   closed
+ * </pre>
+ *
+ * <p>A link is open while the peer's last {@code Link} names this replica's token. So a replica that is removed and joins again gets no
+ * answer that was meant for its predecessor.
+ *
+ * <p>Threading: the loop. Allocates memory only for a new link.
+ */
+public final class ReplicaLinks implements Transport {
+    /** The state of one link. */
+    static final class Link {
+        final PeerHost host;
+        final long peerToken;
+
+        /** Null if the peer is a {@code RaftNode}, which sends no beats. */
+        final PeerHost.@Nullable Pulse pulse;
+
+        boolean isOpen;
+        boolean isTold;
+        boolean isWaiting;
+        private boolean hasReported;
+        private long bodyEnd;
+
+        Link(final PeerHost host, final long peerToken, final PeerHost.@Nullable Pulse pulse) {
+            this.host = host;
+            this.peerToken = peerToken;
+            this.pulse = pulse;
+        }
+    }
+
+    /** What the links need from the loop that runs their replica. */
+    public interface Owner {
+        /** Gives the replica a turn. */
+        void markReady();
+
+        /** Stops the replica, because it has failed to handle an input. */
+        void fail(Throwable error);
+    }
+
+    final int groupId;
+    final long token;
+    final Owner owner;
+    final FrameHandler handler;
+
+    private final PeerRouter router;
+    private final List<Link> links = new ArrayList<>(2);
+
+    ReplicaLinks(
+            final PeerRouter router,
+            final int groupId,
+            final long token,
+            final FrameHandler handler,
+            final Owner owner) {
+        this.router = router;
+        this.groupId = groupId;
+        this.token = token;
+        this.handler = handler;
+        this.owner = owner;
+    }
+
+    @Nullable
+    Link find(final int peerId) {
+        for (int i = 0; i < links.size(); i++) {
+            if (links.get(i).host.id == peerId) {
+                return links.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Handles the {@code Link} message of a running replica. */
+    void onLink(final PeerHost host, final PeerHost.@Nullable Pulse pulse, final long peerToken, final long seenToken) {
+        Link link = find(host.id);
+        if (link == null || link.peerToken != peerToken) {
+            end(host.id);
+            link = new Link(host, peerToken, pulse);
+            links.add(link);
+            link.isTold = pulse == null;
+            if (!router.tryTell(host, groupId)) {
+                host.untoldGroups.addInt(groupId);
+            }
+        }
+        if (!link.isOpen && seenToken == token) {
+            link.isOpen = true;
+            owner.markReady();
+            handler.onPeerConnected(host.id);
+        }
+    }
+
+    /** Ends the link to a peer, if there is one. */
+    void end(final int peerId) {
+        final Link link = find(peerId);
+        if (link != null && links.remove(link) && link.isOpen) {
+            owner.markReady();
+            handler.onPeerDisconnected(peerId);
+        }
+    }
+
+    @Override
+    public boolean offer(
+            final int peerId, final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
+        final Link link = find(peerId);
+        final int templateId = PeerMessage.templateId(message, offset);
+        final int bodyLength = body.remaining();
+        if (link == null
+                || !isInOrder(link, templateId)
+                || (bodyLength > 0 && !takeTurn(link, bodyLength))
+                || !router.offer(peerId, message, offset, length, body)) {
+            return false;
+        }
+        link.hasReported |= templateId == IndexReportDecoder.TEMPLATE_ID;
+        link.host.sentBytes += length + bodyLength;
+        link.bodyEnd = bodyLength > 0 ? link.host.sentBytes : link.bodyEnd;
+        return true;
+    }
+
+    /** A peer that has lost entries learns this from the report. So no vote request may pass a report that a full queue has refused. */
+    private static boolean isInOrder(final Link link, final int templateId) {
+        return link.isOpen
+                && link.isTold
+                && (link.hasReported
+                        || templateId == LogOriginDecoder.TEMPLATE_ID
+                        || templateId == ZoneDecoder.TEMPLATE_ID
+                        || templateId == IndexReportDecoder.TEMPLATE_ID);
+    }
+
+    private boolean takeTurn(final Link link, final int bodyLength) {
+        if (!link.isWaiting && !link.host.admits(router.queuedBytes(link.host.id), bodyLength, link.bodyEnd)) {
+            link.isWaiting = true;
+            link.host.waitingGroups.addInt(groupId);
+        }
+        return !link.isWaiting;
+    }
+
+    @Override
+    public int version(final int peerId) {
+        final Link link = find(peerId);
+        return link != null && link.isOpen ? router.version(peerId) : ProtocolVersions.NONE;
+    }
+
+    @Override
+    public int doWork(final long nowNs) {
+        return 0;
+    }
+
+    /** Ends all links, and tells the peers. */
+    @Override
+    public void close() {
+        links.clear();
+        router.remove(this);
+    }
+}
