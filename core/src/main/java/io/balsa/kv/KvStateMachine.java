@@ -24,6 +24,7 @@ import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private volatile long watchLagBytes;
     private volatile KvCallers publishedCallers;
     private volatile long publishedUsedBytes;
+    private volatile long[] publishedAlarms = {};
     private volatile long publishedRevision = RevisionStore.FIRST_REVISION;
     private volatile long publishedCompactedRevision = RevisionStore.NEVER_COMPACTED;
 
@@ -185,6 +187,9 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private boolean hasRoom(final long commandBytes) {
+        if (!room.isBelowQuota(parts.store)) {
+            return false;
+        }
         // A compaction to the newest revision R cannot free the changes of R. So a full store may accept a short put
         // after that compaction. The put creates revision R + 1, so the next compaction can free the changes of R.
         return room.isFor(parts.store, commandBytes)
@@ -267,6 +272,24 @@ public final class KvStateMachine implements TimedStateMachine {
         publish();
     }
 
+    /**
+     * Returns the size and the quota of the store.
+     *
+     * @hidden only gateways use it
+     */
+    public StoreRoom room() {
+        return room;
+    }
+
+    /**
+     * Returns the member ids of the alarms that clients have raised. Any thread may call this.
+     *
+     * @hidden only gateways use it
+     */
+    public LongStream alarms() {
+        return LongStream.of(publishedAlarms);
+    }
+
     /** Returns the number of keys. */
     public long size() {
         return parts.store.current().size();
@@ -307,6 +330,10 @@ public final class KvStateMachine implements TimedStateMachine {
     private void publish() {
         publishedCallers = parts.access.callers();
         publishedUsedBytes = parts.store.usedBytes();
+        room.publish(parts.store);
+        if (publishedAlarms != parts.alarms.raised()) {
+            publishedAlarms = parts.alarms.raised();
+        }
         final long revision = parts.store.revision();
         publishedCompactedRevision = parts.store.compactedRevision();
         if (revision != publishedRevision) {

@@ -9,6 +9,7 @@ import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -27,6 +28,7 @@ public final class KvAlarms {
     private final UnsafeBuffer memberIds = new UnsafeBuffer(new byte[KvAlarmLayout.MOST * Long.BYTES]);
 
     private int lengthBytes;
+    private long[] raised = {};
 
     KvAlarms(final RevisionStore store) {
         this.store = store;
@@ -39,6 +41,17 @@ public final class KvAlarms {
         if (lengthBytes > 0) {
             system.copyValue(0, memberIds, 0, lengthBytes);
         }
+        copyIds();
+    }
+
+    /** Returns the member ids. Each change creates a new array, and the caller must not modify it. */
+    public long[] raised() {
+        return raised;
+    }
+
+    private void copyIds() {
+        raised = new long[lengthBytes / Long.BYTES];
+        Arrays.setAll(raised, i -> memberIds.getLong(i * Long.BYTES, ORDER));
     }
 
     boolean isRaised() {
@@ -84,6 +97,7 @@ public final class KvAlarms {
     }
 
     private void save() {
+        copyIds();
         store.system().put(KEY, 0, KEY.capacity(), memberIds, 0, lengthBytes, 1);
     }
 }

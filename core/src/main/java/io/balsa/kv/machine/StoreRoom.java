@@ -5,13 +5,14 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.page.StorePages;
 import io.balsa.statemachine.StateMemory;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
  * Decides whether the store may grow. Logs a message when the store becomes full, and another when the store has room again.
  *
  * <p>The store must leave some memory (the <em>reserved memory</em>) for the rest of the node. An open snapshot also needs memory, because
- * the store copies pages before it changes them. Threading: one owner.
+ * the store copies pages before it changes them. Threading: one owner, unless a method says otherwise.
  */
 public final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
@@ -39,6 +40,15 @@ public final class StoreRoom {
     /** Memory in bytes that the rejected commands needed when the store became full. */
     private long missedBytes;
 
+    private volatile long quotaBytes = Long.MAX_VALUE;
+    private boolean isAtQuota;
+
+    // For other threads, as of the last call of publish.
+    private final AtomicLong sizeBytes = new AtomicLong();
+    private final AtomicLong ownedBytes = new AtomicLong();
+    private final AtomicLong heapGrowthBytes = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong leaseTimerBytes = new AtomicLong();
+
     /** Uses the memory limit of the process. */
     public StoreRoom() {
         this(StateMemory::freeBytes, StateMemory.limitBytes() / RESERVED_SHARE);
@@ -52,6 +62,52 @@ public final class StoreRoom {
         this.heapBytes = heapBytes;
         this.freeBytes = freeBytes;
         this.reservedBytes = reservedBytes;
+    }
+
+    /** Sets the size at which the store rejects puts and new leases. Any thread may call this. */
+    public void limit(final long bytes) {
+        quotaBytes = bytes;
+    }
+
+    /** Makes the current size visible to other threads. */
+    public void publish(final RevisionStore store) {
+        final long size = store.sizeBytes();
+        sizeBytes.setRelease(size);
+        ownedBytes.setRelease(size + store.forgottenBytes() + reusableBytes(store.memory()));
+        heapGrowthBytes.setRelease(store.memory().growthWithin(heapBytes));
+        leaseTimerBytes.setRelease(timerBytes(store));
+    }
+
+    /** Returns the published {@link RevisionStore#sizeBytes}. Any thread may call this. */
+    public long sizeBytes() {
+        return sizeBytes.get();
+    }
+
+    /** Returns the size at which a put of this length is rejected, by the quota or for lack of memory. Any thread may call this. */
+    public long capacityBytes(final long commandBytes) {
+        final long growthBytes =
+                Math.min(freeBytes.getAsLong() - leaseTimerBytes.get() - reservedBytes, heapGrowthBytes.get());
+        return Math.max(0, Math.min(quotaBytes, ownedBytes.get() + growthBytes - MOST_GROWTH * commandBytes));
+    }
+
+    /** Returns whether the store is below its quota. Commands that are not applied yet do not count, so a rejection never lacks its alarm. */
+    public boolean isBelowQuota(final RevisionStore store) {
+        final long quota = quotaBytes;
+        final boolean isBelow = store.usedBytes() < quota || store.sizeBytes() < quota;
+        if (isBelow == isAtQuota) {
+            isAtQuota = !isBelow;
+            LOG.log(
+                    isBelow ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
+                    isBelow
+                            ? "the store is below its quota again"
+                            : "the store has reached its quota, and rejects puts and new leases: quotaBytes=" + quota
+                                    + "; delete keys and compact the history, or raise the quota on all nodes");
+        }
+        if (!isBelow) {
+            // The deleted keys of compacted changes count until they are released.
+            store.release(true);
+        }
+        return isBelow;
     }
 
     /** Returns whether there is room for commands with this total length. */
@@ -93,7 +149,7 @@ public final class StoreRoom {
     public boolean isForLease(final RevisionStore store, final long commandBytes) {
         final long newBytes = (commandBytes / GRANT_BYTES + 1) * TIMER_BYTES;
         // The check doubles this number, which covers the entries in the table of leases, too.
-        if (!isFor(store, newBytes)) {
+        if (!isBelowQuota(store) || !isFor(store, newBytes)) {
             return false;
         }
         final boolean fits =
@@ -157,8 +213,12 @@ public final class StoreRoom {
         final StorePages memory = store.memory();
         final long growthBytes =
                 Math.min(unusedBytes(store), memory.growthWithin(heapBytes)) + reservedBytes - untouchedBytes;
+        return growthBytes + reusableBytes(memory);
+    }
+
+    private long reusableBytes(final StorePages memory) {
         // Only large values can use fragments. Other data takes reserved memory in their place, so only a few count.
-        return growthBytes + memory.freeBytes() + Math.min(memory.fragmentBytes(), reservedBytes / 4);
+        return memory.freeBytes() + Math.min(memory.fragmentBytes(), reservedBytes / 4);
     }
 
     /** Returns the memory outside the heap that is neither allocated nor kept free. */

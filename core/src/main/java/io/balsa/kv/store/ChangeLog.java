@@ -173,6 +173,13 @@ final class ChangeLog {
                 : 0;
     }
 
+    /** Returns the memory of the oldest pages that are kept, with their large values, in bytes. */
+    long keptMemory(final int pageCount) {
+        return pageCount == 0
+                ? 0
+                : (pageCount == keptPages() ? memorySoFar : kept(pageCount).memoryBefore) - kept(0).memoryBefore;
+    }
+
     /** Returns an upper bound for the number of changes from a place on. */
     long mostChangesFrom(final long place) {
         return place == END

@@ -101,6 +101,11 @@ final class KeptHistory {
         changes.forget(countTooOld(null, toRevision, 0));
     }
 
+    /** Returns the memory of the changes up to and including {@link #compactedRevision}, in bytes. */
+    long compactedMemory() {
+        return changes.forgottenMemory() + changes.keptMemory(countTooOld(null, compactedRevision + 1, 0));
+    }
+
     void limit(final HistoryLimits newLimits, final long revision, final long nowMs) {
         limits = newLimits;
         forgetOld(revision, nowMs);

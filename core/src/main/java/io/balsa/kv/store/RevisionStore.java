@@ -363,6 +363,11 @@ public final class RevisionStore implements AutoCloseable {
         return memory.usedBytes();
     }
 
+    /** Returns {@link #usedBytes} without the changes that a compaction has reached. So a compaction lowers this size at once. */
+    public long sizeBytes() {
+        return usedBytes() - history.compactedMemory();
+    }
+
     /** Returns the length of the history that is kept, in bytes. */
     public long historyBytes() {
         return changes.keptBytes();
