@@ -91,8 +91,12 @@ public final class StatusProbe implements AutoCloseable {
         return of(address, clusterId, TlsConfig.ofSystemProperties().over(SelectorProvider.provider()));
     }
 
-    /** Creates a probe that gets its sockets from the given provider. */
-    static StatusProbe of(final String address, final long clusterId, final SelectorProvider sockets) {
+    /**
+     * Creates a probe that gets its sockets from the given provider.
+     *
+     * @hidden only Balsa's own modules use it
+     */
+    public static StatusProbe of(final String address, final long clusterId, final SelectorProvider sockets) {
         final MemberAddress parsed = MemberAddress.parse(address);
         try {
             return new StatusProbe(parsed, clusterId, sockets.openSelector());

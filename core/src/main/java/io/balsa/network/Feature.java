@@ -31,6 +31,8 @@ public enum Feature {
     EXCEPTION_COUNTS(8, Absent.IGNORED),
     /** A node tells the others while its state machine is behind or hangs. */
     LAG_REPORTS(8, Absent.IGNORED),
+    /** The announcement for a learner that has not started yet may carry a label. */
+    LEARNER_LABELS(8, Absent.IGNORED),
     /** A node receives snapshots that list the files of a state on disk. */
     SNAPSHOT_FILES(8, Absent.IGNORED),
     /** State hashes are compared. The JSON codec of older releases encodes the same state as other bytes, which give another hash. */

@@ -7,6 +7,7 @@ import io.balsa.client.ReplyHandler;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.monitoring.Metric;
+import io.balsa.node.host.AddressExchange;
 import io.balsa.node.host.Host;
 import io.balsa.node.host.HostRunner;
 import io.balsa.node.host.HostThreads;
@@ -115,6 +116,15 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      */
     public List<Metric> metrics() {
         return host.metrics();
+    }
+
+    /**
+     * Returns the labels of learners that have not started yet, among the addresses of the nodes.
+     *
+     * @hidden only gateways use it
+     */
+    public AddressExchange addresses() {
+        return host.addresses();
     }
 
     /** Returns the highest index applied to the state machine. */

@@ -37,6 +37,9 @@ final class AddressBook {
     /** Placeholder address that marks a node id as used while the node's address is not known. Every real address replaces it. */
     static final String UNKNOWN = "";
 
+    /** Starts a placeholder with a label. It sorts between {@link #UNKNOWN} and all real addresses, so it replaces only the former. */
+    static final String LABEL = "!";
+
     private final NodeConfig config;
     private final IntPredicate isNeeded;
     private final NavigableMap<Integer, Announcement> announced = new TreeMap<>();
@@ -70,6 +73,12 @@ final class AddressBook {
         } catch (final IllegalArgumentException e) {
             return null;
         }
+    }
+
+    /** Returns whether an announcement is a placeholder with a label. */
+    static boolean isLabel(final Announcement announcement) {
+        return announcement.generation() == Announcement.FROM_SETTINGS
+                && announcement.address().startsWith(LABEL);
     }
 
     /** Returns how many times the announced addresses have changed since this object was created. */

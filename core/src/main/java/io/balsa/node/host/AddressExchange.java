@@ -22,7 +22,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,8 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private @Nullable Announcement reportedRival;
     private volatile List<Member> known;
     private volatile int[] nodeIds = {};
+    private volatile Map<Integer, String> labels = Map.of();
+    private final Queue<Announcement> newLabels = new ConcurrentLinkedQueue<>();
 
     /** @param onMembers receives the addresses of the current members after each change */
     AddressExchange(
@@ -114,6 +119,16 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         return nodeIds;
     }
 
+    /** Attaches a text to a learner until it announces its address. All members store the text. Any thread may call this. */
+    public void label(final int nodeId, final String text) {
+        newLabels.add(new Announcement(nodeId, Announcement.FROM_SETTINGS, AddressBook.LABEL + text));
+    }
+
+    /** Returns the labels by node id. A new label appears with the next tick. Any thread may call this. */
+    public Map<Integer, String> labels() {
+        return labels;
+    }
+
     @Override
     public int highestId() {
         return book.nodeIds().max().orElse(0);
@@ -136,13 +151,16 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     void tick() {
         final Ports open = Objects.requireNonNull(ports);
         answerRival();
+        while (!newLabels.isEmpty()) {
+            book.merge(newLabels.remove());
+        }
         boolean isChanged =
                 hasNewGuest || !open.raft().membership().equals(membership) || book.changeCount() != storedChange;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
             if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
-                tell(open.publisher(), peer);
+                tell(open.publisher(), peer, Feature.LEARNER_LABELS.isIn(version));
             }
             peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
             if (peer.disconnectedTicks > guestTicks) {
@@ -155,8 +173,11 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         }
     }
 
-    private void tell(final AnnouncementPublisher publisher, final Peer peer) {
+    private void tell(final AnnouncementPublisher publisher, final Peer peer, final boolean knowsLabels) {
         if (book.toPassOn(membership::contains).stream()
+                .map(each -> knowsLabels || !AddressBook.isLabel(each)
+                        ? each
+                        : new Announcement(each.nodeId(), each.generation(), AddressBook.UNKNOWN))
                 .allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
             peer.toldChange = book.changeCount();
         }
@@ -198,6 +219,10 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
                 .filter(member -> !before.contains(member))
                 .forEach(member -> NodeEvents.addressLearned(config.nodeId(), member));
         known = now;
+        labels = book.announcements().stream()
+                .filter(AddressBook::isLabel)
+                .collect(Collectors.toMap(
+                        Announcement::nodeId, each -> each.address().substring(AddressBook.LABEL.length())));
         nodeIds = now.stream().mapToInt(Member::nodeId).toArray();
         open.transport().setPeers(now.stream().map(MemberSettings::peerAddress).toList());
         final Announcement own = book.own();
@@ -265,9 +290,10 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         final int nodeId = announcement.nodeId();
         final boolean isSilent = announcement.generation() == Announcement.FROM_SETTINGS;
         if (AddressBook.memberOf(announcement) == null) {
-            final boolean isReserved = isSilent && announcement.address().equals(AddressBook.UNKNOWN);
+            final boolean isReserved = AddressBook.isLabel(announcement)
+                    || (isSilent && announcement.address().equals(AddressBook.UNKNOWN));
             if (isReserved) {
-                book.reserve(nodeId);
+                book.merge(announcement);
             }
             return isReserved;
         }

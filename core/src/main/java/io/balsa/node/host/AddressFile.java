@@ -108,7 +108,7 @@ final class AddressFile implements Agent {
         final Announcement announcement = new Announcement(stored.memberId(), stored.generation(), stored.address());
         // Always keep the record of this node's own address. Its next announcement must have a higher generation number
         // than this record.
-        if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId())) {
+        if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(announcement)) {
             return announcement;
         }
         isOutdated = true;
@@ -128,13 +128,15 @@ final class AddressFile implements Agent {
         return next.isInRange() ? next : null;
     }
 
-    private int settingChecksum(final int memberId) {
-        final Member entry = MemberSettings.find(config.members(), memberId);
+    private int settingChecksum(final Announcement announcement) {
+        final Member entry = MemberSettings.find(config.members(), announcement.nodeId());
         final CRC32C checksum = new CRC32C();
         if (entry != null) {
             checksum.update(entry.address().getBytes(StandardCharsets.UTF_8));
         }
-        return (int) checksum.getValue();
+        // Older releases must not pass a label on, because their peers reject it. They discard a record with another
+        // checksum.
+        return (int) checksum.getValue() + (AddressBook.isLabel(announcement) ? 1 : 0);
     }
 
     /** Requests a write of new content. Does not wait for the disk. */
@@ -197,7 +199,7 @@ final class AddressFile implements Agent {
                 .clusterId(identity.clusterId())
                 .incarnation(identity.incarnation())
                 .memberId(announcement.nodeId())
-                .settingChecksum(settingChecksum(announcement.nodeId()))
+                .settingChecksum(settingChecksum(announcement))
                 .generation(announcement.generation())
                 .address(announcement.address());
         record.seal(AnnouncedAddressEncoder.BLOCK_LENGTH);
