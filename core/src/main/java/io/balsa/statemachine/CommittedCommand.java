@@ -49,4 +49,28 @@ public interface CommittedCommand {
 
     /** Returns the length of the command in bytes. */
     int length();
+
+    /**
+     * Hands a part of the state to a new group with the same members. Call this before the command removes that part from its own state.
+     * From then on, the state machine must refuse commands and queries about the part, and should name the new group in its refusal.
+     *
+     * <p>This group pauses after the command, until the new group is durable on this host. The new group loads the part with
+     * {@link StateMachine#loadSnapshot}. It inherits the clock and the command version. Sessions stay with this group, so a repeated command
+     * still gets its first response.
+     *
+     * @param groupId id of the new group, which no group of the cluster may ever have had
+     * @param part the state of the new group; the node closes it, unless this method throws. It may be open at the same time as a view from
+     *     {@link StateMachine#beginSnapshot}
+     * @param timerIds the timers that move to the new group; ids that are not scheduled are ignored
+     * @throws CommandRejectedException if the id is negative or this group has used it, if the command has already split the group, or if the
+     *     group does not run on a {@code RaftHost}
+     */
+    default void split(final int groupId, final StateSnapshot part, final long... timerIds) {
+        throw new CommandRejectedException("only a group of a RaftHost can split");
+    }
+
+    /** Like {@link #split}, for a state on disk. The new group gets the files with {@link DiskStateMachine#restore}. */
+    default void splitFiles(final int groupId, final DiskStateMachine.Part part, final long... timerIds) {
+        throw new CommandRejectedException("only a group of a RaftHost can split");
+    }
 }

@@ -91,6 +91,24 @@ public interface DiskStateMachine extends StateMachine {
                         + "; implement loadSnapshot to migrate the state, or start the earlier build");
     }
 
+    /**
+     * Deletes what the state machine keeps outside its folder, such as its keys in a database of the whole host. A host calls this before
+     * {@link #close} if the group was removed. A crash can prevent the call, so an empty folder must always mean an empty state.
+     */
+    default void delete() throws IOException {}
+
+    /** The state that a command hands to a new group, see {@link CommittedCommand#splitFiles}. */
+    @FunctionalInterface
+    interface Part {
+        /**
+         * Writes a checkpoint of the new group, with the index of the command and without records. The snapshot thread calls this at most
+         * once. No command, query or {@link #writeBatch} runs between the command and the end of this call.
+         *
+         * @param folder as for {@link #beginCheckpoint}
+         */
+        void write(Path folder) throws IOException;
+    }
+
     /** The remaining work of a checkpoint. */
     @FunctionalInterface
     interface Checkpoint {
