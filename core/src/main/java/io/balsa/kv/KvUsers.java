@@ -66,9 +66,13 @@ public final class KvUsers {
      *     {@link KvRights#ROOT} and a password. No client could then change the rights again
      */
     public long change(final UnaryOperator<KvRights> change) {
+        return replace(old -> checked(old, change.apply(old), false));
+    }
+
+    private long replace(final UnaryOperator<KvRights> change) {
         while (true) {
             final Version current = read();
-            final byte[] rights = KvRightsCodec.encode(checked(change.apply(current.rights())));
+            final byte[] rights = KvRightsCodec.encode(change.apply(current.rights()));
             final byte[] command = KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
             try {
                 return KvResponses.revision(commands.apply(command));
@@ -84,17 +88,24 @@ public final class KvUsers {
      * Checks that a root user with a password remains. A check on the client side is enough, because the store rejects a change that is
      * based on outdated rights. For example, if two clients each delete one of the last two root users, the store rejects the second
      * change.
+     *
+     * @param hasCertificates whether the root user needs no password. It needs none either if the cluster already works without one
      */
-    private static KvRights checked(final KvRights rights) {
-        if (rights.isEnabled()
-                && rights.users().entrySet().stream()
-                        .noneMatch(user -> user.getValue().password() != null && rights.isRoot(user.getKey()))) {
+    private static KvRights checked(final KvRights old, final KvRights rights, final boolean hasCertificates) {
+        final boolean needsPassword = !hasCertificates && (!old.isEnabled() || hasRoot(old, true));
+        if (rights.isEnabled() && !hasRoot(rights, needsPassword)) {
             throw new KvException(
                     KvStatus.PERMISSION_DENIED,
                     "this would leave no user who can change the rights, so nothing"
                             + " was changed; first create a user with the role " + KvRights.ROOT + " and a password");
         }
         return rights;
+    }
+
+    private static boolean hasRoot(final KvRights rights, final boolean needsPassword) {
+        return rights.users().entrySet().stream()
+                .anyMatch(user -> rights.isRoot(user.getKey())
+                        && (!needsPassword || user.getValue().password() != null));
     }
 
     /**
@@ -144,12 +155,40 @@ public final class KvUsers {
     }
 
     /**
-     * Enables the rights. From now on, each request must come from a known user.
+     * Enables the rights. From now on, each request must come from a known user. Each call also replaces the secret with which gateways
+     * act for the users of client certificates.
      *
      * @throws KvException if no user has the role {@link KvRights#ROOT} and a password
      */
     public void enable() {
-        change(rights -> rights.enabled(true));
+        change(rights -> {
+            trySetSecret(true);
+            return rights.enabled(true);
+        });
+    }
+
+    /**
+     * Makes a change that enables the rights. A secret that is in use stays, because the caller's own token may depend on it.
+     *
+     * @param hasCertificates whether the gateway checks the certificates of its clients
+     * @hidden only gateways use it
+     */
+    public void enable(final UnaryOperator<KvRights> change, final boolean hasCertificates) {
+        replace(old -> checked(old, change.apply(old), trySetSecret(false) && hasCertificates));
+    }
+
+    /** Returns false while some nodes run a release without gateway tokens. */
+    private boolean trySetSecret(final boolean replaces) {
+        try {
+            KvResponses.checked(commands.apply(
+                    KvLogins.request(KvRequestLayout.SET_SECRET, replaces ? 1 : 0, KvLogins.newToken())));
+            return true;
+        } catch (final KvException e) {
+            if (e.status() != KvStatus.UNSUPPORTED) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /**

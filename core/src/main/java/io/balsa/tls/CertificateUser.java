@@ -4,6 +4,7 @@ import java.nio.channels.Channel;
 import java.security.cert.X509Certificate;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the user name from the certificate of a client. The user name is the common name (CN) of the subject.
@@ -29,7 +30,11 @@ public final class CertificateUser {
 
     /** Returns the user on the other side of a connection whose handshake is complete, or {@link #NONE}. */
     public static String of(final Channel channel) {
-        final X509Certificate certificate = channel instanceof TlsSocket socket ? socket.peerCertificate() : null;
+        return named(channel instanceof TlsSocket socket ? socket.peerCertificate() : null);
+    }
+
+    /** Returns the user that a verified certificate names, or {@link #NONE}. */
+    public static String named(final @Nullable X509Certificate certificate) {
         return certificate == null || NodeCertificate.isOfNode(certificate)
                 ? NONE
                 : commonName(certificate.getSubjectX500Principal());

@@ -7,16 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,7 +22,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The PEM files of a node or client.
  *
- * @param certificate the certificate of the node or client, followed by intermediate certificates
+ * @param certificate the certificate of the node or client and its intermediate certificates, in any order
  * @param key the private key of this certificate
  * @param authorities certificates of the accepted authorities
  */
@@ -35,6 +33,9 @@ record PemFiles(Path certificate, Path key, Path authorities) {
 
     /** The bytes of the files. */
     record Content(byte[] certificate, byte[] key, byte[] authorities) {}
+
+    /** A private key, with its certificate and then the issuers. */
+    private record Identity(PrivateKey key, Certificate[] chain) {}
 
     /** @throws IllegalArgumentException if a file cannot be read; the message names it */
     Content read() {
@@ -57,13 +58,12 @@ record PemFiles(Path certificate, Path key, Path authorities) {
 
     /** @throws IllegalArgumentException if a file has the wrong content; the message names it */
     SSLContext context(final Content content) {
-        final Certificate[] chain = certificates("tls.certificate", certificate, content.certificate());
-        final PrivateKey privateKey = privateKey(content.key(), chain[0].getPublicKey());
+        final Identity identity = identity(content);
         final Certificate[] trusted = certificates("tls.authorities", authorities, content.authorities());
         try {
             final KeyStore own = KeyStore.getInstance("PKCS12");
             own.load(null, NO_PASSWORD);
-            own.setKeyEntry("own", privateKey, NO_PASSWORD, chain);
+            own.setKeyEntry("own", identity.key(), NO_PASSWORD, identity.chain());
             final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, NO_PASSWORD);
 
@@ -111,47 +111,49 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         throw new IllegalArgumentException("no certificate in this file: " + setting + "=" + file);
     }
 
-    private PrivateKey privateKey(final byte[] bytes, final PublicKey publicKey) {
-        final String algorithm = publicKey.getAlgorithm();
-        try {
-            final List<byte[]> keys = PemText.parts(bytes, "PRIVATE KEY");
-            if (!keys.isEmpty()) {
-                final PrivateKey read =
-                        KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(keys.get(0)));
-                checkPair(read, publicKey);
-                return read;
+    private Identity identity(final Content content) {
+        final Certificate[] all = certificates("tls.certificate", certificate, content.certificate());
+        final List<Exception> failures = new ArrayList<>();
+        for (final Certificate own : all) {
+            try {
+                final PemKey found = PemKey.find(content.key());
+                if (found != null) {
+                    return new Identity(found.matching(own.getPublicKey()), chain(own, all));
+                }
+            } catch (final GeneralSecurityException | RuntimeException e) {
+                failures.add(e);
             }
-        } catch (final GeneralSecurityException | RuntimeException e) {
-            throw new IllegalArgumentException(
-                    "the private key does not match the certificate: tls.key=" + key + ", tls.certificate="
-                            + certificate + ", algorithm=" + algorithm + ", reason=" + e.getMessage(),
-                    e);
         }
-        throw new IllegalArgumentException("the file has no unencrypted PKCS #8 private key: tls.key=" + key
-                + "; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key + " -out NEW_FILE");
+        if (failures.isEmpty()) {
+            throw new IllegalArgumentException("the file has no unencrypted private key in PEM form: tls.key=" + key
+                    + "; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key + " -out NEW_FILE");
+        }
+        throw new IllegalArgumentException(
+                "the private key does not match the certificate: tls.key=" + key + ", tls.certificate=" + certificate
+                        + ", algorithm=" + all[0].getPublicKey().getAlgorithm() + ", reason="
+                        + failures.get(0).getMessage(),
+                failures.get(0));
     }
 
-    /**
-     * Checks that the private key matches the public key, by verifying a signature. A mismatch can occur while an operator replaces the
-     * files.
-     */
-    private static void checkPair(final PrivateKey privateKey, final PublicKey publicKey)
-            throws GeneralSecurityException {
-        final String algorithm =
-                switch (publicKey.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> publicKey.getAlgorithm();
-                };
-        final byte[] text = {1, 2, 3};
-        final Signature signature = Signature.getInstance(algorithm);
-        signature.initSign(privateKey);
-        signature.update(text);
-        final byte[] signed = signature.sign();
-        signature.initVerify(publicKey);
-        signature.update(text);
-        if (!signature.verify(signed)) {
-            throw new GeneralSecurityException("the certificate belongs to a different private key");
+    /** Returns a certificate and its issuers in order, without repeated and unrelated certificates. The JDK accepts no other chain. */
+    private static Certificate[] chain(final Certificate own, final Certificate[] all) {
+        final List<Certificate> chain = new ArrayList<>(List.of(own));
+        for (int i = 0; i < chain.size(); i++) {
+            final X509Certificate last = (X509Certificate) chain.get(i);
+            Stream.of(all)
+                    .filter(next -> !chain.contains(next) && hasIssued((X509Certificate) next, last))
+                    .findFirst()
+                    .ifPresent(chain::add);
+        }
+        return chain.toArray(Certificate[]::new);
+    }
+
+    private static boolean hasIssued(final X509Certificate issuer, final X509Certificate issued) {
+        try {
+            issued.verify(issuer.getPublicKey());
+            return issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal());
+        } catch (final GeneralSecurityException e) {
+            return false;
         }
     }
 }

@@ -9,15 +9,19 @@ import java.security.cert.PKIXReason;
 import javax.net.ssl.SSLException;
 
 /** Explains why a TLS connection failed. */
-final class TlsFailure {
+public final class TlsFailure {
     private TlsFailure() {}
 
     static IOException explain(final SSLException failure) {
         return new IOException("no TLS connection: " + reason(failure, "the certificate of the other side"), failure);
     }
 
-    /** @param certificate description of the checked certificate, for use in the returned text */
-    static String reason(final SSLException failure, final String certificate) {
+    /**
+     * Returns the reason for a failed handshake.
+     *
+     * @param certificate description of the checked certificate, for use in the returned text
+     */
+    public static String reason(final SSLException failure, final String certificate) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();

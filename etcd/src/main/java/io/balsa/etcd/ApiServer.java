@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The port of the gateway. It serves gRPC over HTTP/2, and JSON over HTTP/1.1.
@@ -58,6 +58,7 @@ final class ApiServer implements AutoCloseable {
      * Opens the port.
      *
      * @param address address to listen on; port 0 selects any free port
+     * @param securing adds TLS to a new connection
      * @param pages additional pages by their paths, for HTTP/1.1
      * @throws IOException if the port cannot be opened
      */
@@ -65,6 +66,7 @@ final class ApiServer implements AutoCloseable {
             final InetSocketAddress address,
             final int threads,
             final EtcdSettings settings,
+            final Consumer<Channel> securing,
             final List<ApiMethod<?, ?>> methods,
             final Map<String, Supplier<HttpPage>> pages)
             throws IOException {
@@ -83,7 +85,7 @@ final class ApiServer implements AutoCloseable {
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(new Connections(settings.tls(), detectors, connections))
+                .childHandler(new Connections(securing, detectors, connections))
                 .bind(address)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -159,13 +161,13 @@ final class ApiServer implements AutoCloseable {
 
     /** Prepares each new connection. */
     private static final class Connections extends ChannelInitializer<Channel> {
-        private final @Nullable ServerTls tls;
+        private final Consumer<Channel> securing;
         private final Supplier<HttpDetector> detectors;
         private final ChannelGroup all;
 
-        Connections(final @Nullable ServerTls tls, final Supplier<HttpDetector> detectors, final ChannelGroup all) {
+        Connections(final Consumer<Channel> securing, final Supplier<HttpDetector> detectors, final ChannelGroup all) {
             this.all = all;
-            this.tls = tls;
+            this.securing = securing;
             this.detectors = detectors;
         }
 
@@ -177,9 +179,7 @@ final class ApiServer implements AutoCloseable {
                 final var unused = channel.close();
                 return;
             }
-            if (tls != null) {
-                channel.pipeline().addLast(tls.context().newHandler(channel.alloc()));
-            }
+            securing.accept(channel);
             channel.pipeline().addLast(detectors.get());
         }
     }

@@ -49,6 +49,7 @@ final class AuthService {
     private final Headers headers;
     private final BlockingCalls logins;
     private final BlockingCalls changes;
+    private final boolean hasCertificates;
 
     /** Logins have a queue of their own, because they are slow and need no rights. They must not delay an administrator. */
     AuthService(
@@ -56,12 +57,14 @@ final class AuthService {
             final Supplier<KvStateMachine> store,
             final Headers headers,
             final BlockingCalls logins,
-            final BlockingCalls changes) {
+            final BlockingCalls changes,
+            final boolean hasCertificates) {
         this.access = access;
         this.store = store;
         this.headers = headers;
         this.logins = logins;
         this.changes = changes;
+        this.hasCertificates = hasCertificates;
     }
 
     List<ApiMethod<?, ?>> methods() {
@@ -164,22 +167,24 @@ final class AuthService {
     }
 
     /** Enables the rights with the strict policy, which etcd always has. */
-    private static void enable(final KvUsers users) {
-        users.change(rights -> {
-            final KvRights enabled = RightsChanges.enable(rights);
-            try {
-                users.setStrict(true);
-            } catch (final KvException e) {
-                if (e.status() != KvStatus.UNSUPPORTED) {
-                    throw e;
-                }
-                LOGGER.log(
-                        System.Logger.Level.WARNING,
-                        "users are enabled without the strict policy, because not all nodes know it;"
-                                + " after the upgrade, run: scripts/cluster users strict");
-            }
-            return enabled;
-        });
+    private void enable(final KvUsers users) {
+        users.enable(
+                rights -> {
+                    final KvRights enabled = RightsChanges.enable(rights);
+                    try {
+                        users.setStrict(true);
+                    } catch (final KvException e) {
+                        if (e.status() != KvStatus.UNSUPPORTED) {
+                            throw e;
+                        }
+                        LOGGER.log(
+                                System.Logger.Level.WARNING,
+                                "users are enabled without the strict policy, because not all nodes know it;"
+                                        + " after the upgrade, run: scripts/cluster users strict");
+                    }
+                    return enabled;
+                },
+                hasCertificates);
     }
 
     private <Q extends Record> ApiMethod<Q, AuthResponse> change(

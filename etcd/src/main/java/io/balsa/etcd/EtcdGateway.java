@@ -83,7 +83,10 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new LeaseService(access, headers).methods());
             methods.addAll(new LockService(access, stateMachine, source, headers).methods());
             methods.addAll(new ElectionService(stateMachine, source, access, headers).methods());
-            methods.addAll(new AuthService(access, () -> stateMachine, headers, logins, changes).methods());
+            final ServerTls tls = settings.tls();
+            final boolean hasCertificates = tls != null && tls.checksClients();
+            methods.addAll(
+                    new AuthService(access, () -> stateMachine, headers, logins, changes, hasCertificates).methods());
             methods.addAll(cluster.methods());
             methods.addAll(
                     new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes).methods());
@@ -94,7 +97,13 @@ public final class EtcdGateway implements KvGateway {
             final InetSocketAddress address =
                     new InetSocketAddress(node.config().listening().host(), settings.port());
             try {
-                server = new ApiServer(address, threads, settings, methods, NodePages.of(node));
+                server = new ApiServer(
+                        address,
+                        threads,
+                        settings,
+                        ClientCertificates.securing(tls, stateMachine),
+                        methods,
+                        NodePages.of(node));
             } catch (final IOException e) {
                 closeStore();
                 throw new IllegalArgumentException(

@@ -90,7 +90,7 @@ final class GrpcCalls {
         public @Nullable String token() {
             final CharSequence given = stream.headers().get(TOKEN);
             final CharSequence token = given == null ? stream.headers().get(HttpHeaderNames.AUTHORIZATION) : given;
-            return token == null ? null : token.toString();
+            return ClientCertificates.token(stream.channel(), token);
         }
 
         @Override

@@ -318,7 +318,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         HttpCall(final ApiMethod<Q, A> method, final HttpHeaders headers) {
             super(method, memory);
             this.method = method;
-            token = headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION));
+            token = ClientCertificates.token(
+                    channel, headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION)));
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
             listener = method.handler().apply(this);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerTls {
     private static final String CERTIFICATE = EtcdSettings.PREFIX + "tls.certificate";
     private static final String KEY = EtcdSettings.PREFIX + "tls.key";
-    private static final String AUTHORITIES = EtcdSettings.PREFIX + "tls.authorities";
+    static final String AUTHORITIES = EtcdSettings.PREFIX + "tls.authorities";
 
     static final List<String> KEYS = List.of(CERTIFICATE, KEY, AUTHORITIES);
 
@@ -71,6 +71,10 @@ final class ServerTls {
             throw new IllegalArgumentException(
                     "the files in " + EtcdSettings.PREFIX + "tls.* are not usable: " + e.getMessage(), e);
         }
+    }
+
+    boolean checksClients() {
+        return clientAuth == ClientAuth.REQUIRE;
     }
 
     /** Returns the context for a new connection. */

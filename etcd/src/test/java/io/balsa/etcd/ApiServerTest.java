@@ -35,7 +35,7 @@ final class ApiServerTest {
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
 
         for (int round = 0; round < ROUNDS; round++) {
-            final ApiServer server = new ApiServer(address, 1, settings, List.of(), Map.of());
+            final ApiServer server = new ApiServer(address, 1, settings, channel -> {}, List.of(), Map.of());
             try (Socket silent = new Socket(address.getAddress(), port);
                     RawClient client = new RawClient(port, 0)) {
                 silent.setSoTimeout(READ_TIMEOUT_MS);

@@ -57,7 +57,9 @@ final class LaggingNodeTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 1,
                 EtcdSettings.of(settings, leader.node().config()),
-                new AuthService(follower, follower::state, new Headers(leader.node(), () -> 0), calls, calls).methods(),
+                channel -> {},
+                new AuthService(follower, follower::state, new Headers(leader.node(), () -> 0), calls, calls, false)
+                        .methods(),
                 Map.of());
         client = new ApiClient(server.port());
     }

@@ -4,9 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRights;
+import io.balsa.kv.KvUsers;
 import io.balsa.kv.tools.TestAuthority;
+import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsMode;
+import io.etcd.jetcd.api.AuthEnableRequest;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthUserDeleteRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.ManagedChannel;
@@ -22,6 +32,7 @@ import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,13 +62,8 @@ final class ServerTlsTest {
     @Test
     void shouldOnlyServeClientsWithACertificate() throws Exception {
         final TestAuthority authority = new TestAuthority(folder.resolve("tls"));
-        final Properties server = authority
-                .issue(TlsMode.REQUIRED, "server", "-ext", "san=ip:127.0.0.1")
-                .toProperties();
         final Properties client = authority.client(TlsMode.REQUIRED).toProperties();
-        final Properties settings = new Properties();
-        ServerTls.KEYS.forEach(
-                key -> settings.setProperty(key, server.getProperty(key.substring(EtcdSettings.PREFIX.length()))));
+        final Properties settings = settings(authority);
 
         try (GatewayNode node = GatewayNode.start(folder, settings)) {
             final SslContextBuilder known = context(client)
@@ -65,7 +71,69 @@ final class ServerTlsTest {
                             new File(client.getProperty("tls.certificate")), new File(client.getProperty("tls.key")));
             assertThat(range(node, known).getCount()).isZero();
             assertThatThrownBy(() -> range(node, context(client))).isInstanceOf(StatusRuntimeException.class);
+            GuardedCluster.await(() -> isLogged("no certificate from an authority in etcd.tls.authorities"));
+            assertThat(logged).anyMatch(line -> line.contains("address=/127.0.0.1:"));
         }
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldTakeTheUserFromTheCertificate() throws Exception {
+        final TestAuthority authority = new TestAuthority(folder.resolve("tls"));
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2, settings(authority), RaftNode::launch);
+
+        GuardedCluster.await(() -> nodes.get(0).node().status().leaderId() != 0);
+        final GatewayNode follower = nodes.get(2 - nodes.get(0).node().status().leaderId());
+        try (ApiClient root = client(follower, authority, "root");
+                ApiClient ann = client(follower, authority, "ann")) {
+            final var enable =
+                    new ApiClient.Call<>(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance());
+            final var range = new ApiClient.Call<>(KVGrpc.getRangeMethod(), RANGE);
+            final var put = new ApiClient.Call<>(
+                    KVGrpc.getPutMethod(),
+                    PutRequest.newBuilder().setKey(RANGE.getKey()).build());
+            root.send(put);
+            try (BalsaClient own = BalsaClient.open(ClientConfig.of(follower.node()))) {
+                new KvUsers(own::command, own::query).change(rights -> rights.withRole(
+                                "reader", List.of(new KvRights.Permission(KvRange.key("key"), true, false)))
+                        .withUser("root", new KvRights.User(null, List.of("root")))
+                        .withUser("ann", new KvRights.User(null, List.of("reader"))));
+            }
+
+            assertThat(List.of(root.send(enable), root.send(enable), root.send(put), ann.send(range)))
+                    .allMatch(answer -> answer.startsWith("header"));
+            assertThat(List.of(ann.send(put), ann.send(enable)))
+                    .allMatch(answer -> answer.startsWith("PERMISSION_DENIED"));
+            assertThat(root.send(new ApiClient.Call<>(
+                            AuthGrpc.getUserDeleteMethod(),
+                            AuthUserDeleteRequest.newBuilder().setName("ann").build())))
+                    .startsWith("header");
+            assertThat(List.of(ann.send(range), ann.send(put)))
+                    .allMatch(answer -> answer.contains("user name is empty"));
+        } finally {
+            CloseHelper.closeAll(nodes);
+        }
+    }
+
+    private static Properties settings(final TestAuthority authority) {
+        final Properties server = authority
+                .issue(TlsMode.REQUIRED, "server", "-ext", "san=ip:127.0.0.1")
+                .toProperties();
+        final Properties settings = new Properties();
+        ServerTls.KEYS.forEach(
+                key -> settings.setProperty(key, server.getProperty(key.substring(EtcdSettings.PREFIX.length()))));
+        return settings;
+    }
+
+    private static ApiClient client(final GatewayNode node, final TestAuthority authority, final String name)
+            throws SSLException {
+        final Properties files = authority.issue(TlsMode.REQUIRED, name).toProperties();
+        return new ApiClient(
+                node.port(),
+                context(files)
+                        .keyManager(
+                                new File(files.getProperty("tls.certificate")), new File(files.getProperty("tls.key")))
+                        .build());
     }
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")

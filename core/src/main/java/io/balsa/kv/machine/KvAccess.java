@@ -41,6 +41,9 @@ public final class KvAccess {
     private static final UnsafeBuffer RIGHTS = new UnsafeBuffer("rights".getBytes(UTF_8));
     /** Key in the store's system map. It exists while the strict policy is on. */
     private static final UnsafeBuffer STRICT = new UnsafeBuffer("strict".getBytes(UTF_8));
+
+    /** Key in the store's system map for the secret of the gateway tokens, see {@link KvLogins}. */
+    private static final UnsafeBuffer SECRET = new UnsafeBuffer("secret".getBytes(UTF_8));
     /**
      * Id of the timer that removes expired tokens. Without it, the clock of an idle cluster would stand still, and reads could use a token
      * forever. If a client chooses this id for a lease, the lease has the timer until it ends.
@@ -65,16 +68,19 @@ public final class KvAccess {
         this.reads = reads;
         tokens = new KvTokens(store.system());
         permits = new KvPermits(store, request);
-        callers = new KvCallers(KvRights.NONE, 0, tokens);
+        callers = new KvCallers(KvRights.NONE, 0, tokens, new byte[0]);
     }
 
     /** Reads the rights from the store. Called after a snapshot was loaded. */
     public void reload() {
-        final byte[] bytes = storedRights();
+        final byte[] bytes = stored(RIGHTS);
         tokens.reload();
-        callers = new KvCallers(
-                bytes.length == 0 ? KvRights.NONE : KvRightsCodec.decode(ByteBuffer.wrap(bytes)), version(), tokens);
+        publish(bytes.length == 0 ? KvRights.NONE : KvRightsCodec.decode(ByteBuffer.wrap(bytes)));
         isStrict = store.system().seek(STRICT, 0, STRICT.capacity());
+    }
+
+    private void publish(final KvRights rights) {
+        callers = new KvCallers(rights, version(), tokens, stored(SECRET));
     }
 
     public KvCallers callers() {
@@ -119,7 +125,7 @@ public final class KvAccess {
         if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogins.OF_THIS_PROCESS))) {
             return KvStatus.OK;
         }
-        final @Nullable String user = tokens.userOf(token, nowMs);
+        final @Nullable String user = callers.userOf(token, nowMs);
         if (user == null) {
             return KvStatus.INVALID_TOKEN;
         }
@@ -167,12 +173,6 @@ public final class KvAccess {
         }
     }
 
-    /** Returns the user that a token belongs to, or null if the token is not valid. */
-    @Nullable
-    String userOf(final byte[] token, final long nowMs) {
-        return tokens.userOf(token, nowMs);
-    }
-
     /**
      * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. The client's user
      * needs the role root.
@@ -181,7 +181,7 @@ public final class KvAccess {
         if (!callers.isEnabled()) {
             return;
         }
-        final String user = token.length == 0 && callers.isUser(certified) ? certified : tokens.userOf(token, nowMs);
+        final String user = token.length == 0 && callers.isUser(certified) ? certified : callers.userOf(token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
@@ -201,6 +201,22 @@ public final class KvAccess {
         tokens.add(Arrays.copyOf(value(), KvLogins.TOKEN_LENGTH), name, command.timeMs());
         if (command.version() >= KvRequestLayout.STRICT_ACCESS_SINCE) {
             keepTimer();
+        }
+        reads.answer(response, KvStatus.OK);
+    }
+
+    void setSecret(final ResponseWriter response) {
+        if (request.argument() == 1 || !callers.isEnabled() || stored(SECRET).length == 0) {
+            store.system()
+                    .put(
+                            SECRET,
+                            0,
+                            SECRET.capacity(),
+                            request.buffer(),
+                            request.valueOffset(),
+                            request.valueLength(),
+                            1);
+            publish(callers.rights());
         }
         reads.answer(response, KvStatus.OK);
     }
@@ -225,7 +241,7 @@ public final class KvAccess {
         final KvPassword password = KvLogins.passwordOf(callers.rights(), new String(name, UTF_8));
         final byte[] salt = password == null
                 ? KvPasswordKeys.hash(ByteBuffer.allocate(KvPasswordKeys.KEY_LENGTH + name.length)
-                        .put(KvPasswordKeys.hash(storedRights()))
+                        .put(KvPasswordKeys.hash(stored(RIGHTS)))
                         .put(name)
                         .array())
                 : password.salt();
@@ -267,13 +283,17 @@ public final class KvAccess {
                         request.valueOffset(),
                         request.valueLength(),
                         version() + 1);
-        callers = new KvCallers(changed, version(), tokens);
+        // While the rights are not enabled, any client can set or back up the secret.
+        if (!changed.isEnabled() && store.system().seek(SECRET, 0, SECRET.capacity())) {
+            store.system().remove();
+        }
+        publish(changed);
         KvResultWriter.answer(response, KvStatus.OK, version());
     }
 
     /** Answers with the rights and their version. The flag of the header says whether the policy is strict. */
     void describe(final ResponseWriter response) {
-        describe(storedRights(), response);
+        describe(stored(RIGHTS), response);
     }
 
     /**
@@ -307,9 +327,9 @@ public final class KvAccess {
         return system.version();
     }
 
-    private byte[] storedRights() {
+    private byte[] stored(final UnsafeBuffer name) {
         final BPlusTree system = store.system();
-        system.seek(RIGHTS, 0, RIGHTS.capacity());
+        system.seek(name, 0, name.capacity());
         final byte[] bytes = new byte[system.valueLength()];
         if (bytes.length > 0) {
             system.copyValue(0, new UnsafeBuffer(bytes), 0, bytes.length);

@@ -10,6 +10,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +27,7 @@ public final class KvAudit implements TimedStateMachine {
     public enum Proof {
         /** The client did not identify a user. */
         NONE,
-        /** The user was identified by the client certificate of the session. */
+        /** The user was identified by a client certificate. */
         CERTIFICATE,
         /** The user was identified by the token from a login with a password. */
         LOGIN,
@@ -73,14 +74,19 @@ public final class KvAudit implements TimedStateMachine {
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         store.apply(command, response);
         if (hasChanged()) {
-            final String loggedIn = store.parts().access.userOf(tokenOf(command), command.timeMs());
+            final KvCallers callers = store.parts().access.callers();
+            final byte[] token = tokenOf(command);
+            final String loggedIn = callers.userOf(token, command.timeMs());
+            final Proof ofToken = loggedIn != null && Arrays.equals(token, callers.gatewayToken(loggedIn))
+                    ? Proof.CERTIFICATE
+                    : Proof.LOGIN;
             final Proof ofSession = command.user().isEmpty() ? Proof.NONE : Proof.CERTIFICATE;
             changes.accept(new Change(
                     command.index(),
                     command.timeMs(),
                     version == MISSING,
                     loggedIn == null ? command.user() : loggedIn,
-                    loggedIn == null ? ofSession : Proof.LOGIN,
+                    loggedIn == null ? ofSession : ofToken,
                     command.sessionId(),
                     KvText.request(command.buffer(), command.offset(), command.length())));
         }

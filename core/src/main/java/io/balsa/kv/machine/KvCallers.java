@@ -12,6 +12,10 @@ import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard.Denial;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +31,55 @@ public final class KvCallers {
     private final long version;
     private final KvTokens tokens;
 
-    KvCallers(final KvRights rights, final long version, final KvTokens tokens) {
+    private final Map<String, byte[]> gatewayTokens = new HashMap<>();
+    private final Map<ByteBuffer, String> gatewayUsers = new HashMap<>();
+
+    /** @param secret the source of the gateway tokens; empty for none */
+    KvCallers(final KvRights rights, final long version, final KvTokens tokens, final byte[] secret) {
         this.rights = rights;
         this.version = version;
         this.tokens = tokens;
+        if (secret.length > 0) {
+            rights.users().forEach((name, user) -> addGatewayToken(secret, name, user.password()));
+        }
+    }
+
+    /** The token depends on the password, so that a new password ends it like any other token. */
+    private void addGatewayToken(final byte[] secret, final String name, final @Nullable KvPassword password) {
+        final byte[] verifier = password == null ? new byte[0] : password.verifier();
+        final ByteBuffer source = ByteBuffer.allocate(secret.length + KvPasswordKeys.KEY_LENGTH + verifier.length)
+                .put(secret)
+                .put(KvPasswordKeys.hash(name.getBytes(UTF_8)))
+                .put(verifier);
+        final byte[] token = Arrays.copyOf(KvPasswordKeys.hash(source.array()), KvLogins.TOKEN_LENGTH);
+        gatewayTokens.put(name, token);
+        gatewayUsers.put(ByteBuffer.wrap(token), name);
+    }
+
+    /** Returns the gateway token of a user, see {@link KvLogins}. Returns null if the user is unknown, or the store has no secret. */
+    public byte @Nullable [] gatewayToken(final String user) {
+        return gatewayTokens.get(user);
+    }
+
+    /** Returns the gateway token of some user with the role root, or null. Never use it for a request of a client. */
+    public byte @Nullable [] rootToken() {
+        return rights.users().keySet().stream()
+                .filter(rights::isRoot)
+                .findFirst()
+                .map(gatewayTokens::get)
+                .orElse(null);
+    }
+
+    /** Returns the user that a token belongs to, or null if the token is not valid. */
+    @Nullable
+    String userOf(final byte[] token, final long nowMs) {
+        final String user = tokens.userOf(token, nowMs);
+        return user == null ? gatewayUsers.get(ByteBuffer.wrap(token)) : user;
+    }
+
+    /** Returns the user of a token that is still stored, or null. */
+    private @Nullable String userOf(final byte @Nullable [] token) {
+        return token == null ? null : userOf(token, Long.MIN_VALUE);
     }
 
     /** Returns the callers of a store. They are at least as new as the state that any answered query has seen. */
@@ -54,11 +103,11 @@ public final class KvCallers {
 
     /** Returns whether a token belongs to a user, and was last extended before a time, in milliseconds since 1970. */
     public boolean isUnusedSince(final byte[] token, final long timeMs) {
-        return knows(token) && tokens.userOf(token, timeMs + KvTokens.LIFETIME_MS) == null;
+        return knows(token) && userOf(token, timeMs + KvTokens.LIFETIME_MS) == null;
     }
 
     private boolean knows(final byte[] token) {
-        return tokens.userOf(token) != null;
+        return userOf(token) != null;
     }
 
     /**
@@ -70,13 +119,13 @@ public final class KvCallers {
         if (!isEnabled()) {
             return true;
         }
-        final String user = token == null ? null : tokens.userOf(token);
+        final String user = userOf(token);
         return user != null && rights.allows(user, range, false);
     }
 
     /** Returns whether a client may do everything. {@code token} is null if the client has none. */
     public boolean isRoot(final byte @Nullable [] token) {
-        final String user = token == null ? null : tokens.userOf(token);
+        final String user = userOf(token);
         return !isEnabled() || (user != null && rights.isRoot(user));
     }
 

@@ -4,6 +4,7 @@ import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard;
+import io.balsa.statemachine.StateGuard.Denial;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,9 @@ public record KvGuard(Supplier<KvCallers> callers) implements StateGuard {
         if (operation == KvRequestLayout.AS_USER && length > wrapperLength) {
             operation = KvRequestLayout.operation(command, offset + wrapperLength);
         }
-        return operation == KvRequestLayout.CHANGE_RIGHTS || operation == KvRequestLayout.SET_STRICT;
+        return operation == KvRequestLayout.CHANGE_RIGHTS
+                || operation == KvRequestLayout.SET_STRICT
+                || operation == KvRequestLayout.SET_SECRET;
     }
 
     @Override

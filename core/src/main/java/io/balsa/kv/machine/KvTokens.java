@@ -86,12 +86,6 @@ public final class KvTokens {
         return entry != null && entry.expiryMs > nowMs ? entry.user : null;
     }
 
-    /** Returns the user of a token that is still stored, or null. */
-    @Nullable
-    String userOf(final byte[] token) {
-        return userOf(token, Long.MIN_VALUE);
-    }
-
     /** Returns the time at which the next token expires, or {@link Timers#NOT_SCHEDULED} if there is no token. */
     long nextExpiryMs() {
         return byExpiry.isEmpty() ? Timers.NOT_SCHEDULED : byExpiry.first().expiryMs;

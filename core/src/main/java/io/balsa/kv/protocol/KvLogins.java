@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   AS_USER      a request; its key is the token
  * </pre>
  *
+ * <p>A gateway checks the certificates of its clients itself. To act for their users, it uses <em>gateway tokens</em>. Each node derives
+ * them from a secret in its state, so they need no login and do not expire. No request returns the secret or such a token.
+ *
  * <p>Threading: stateless.
  */
 public final class KvLogins {

@@ -75,6 +75,10 @@ public final class KvRequest {
             case KvRequestLayout.STATE, KvRequestLayout.ALARMS, KvRequestLayout.OWN_RIGHTS ->
                 check(length, keyLength == 0 && valueLength == 0 && argument == 0);
             case KvRequestLayout.LEASE_GRANT -> check(length, keyLength == 0 && valueLength == Long.BYTES);
+            case KvRequestLayout.SET_SECRET ->
+                check(
+                        length,
+                        keyLength == 0 && valueLength == KvLogins.TOKEN_LENGTH && (argument == 0 || argument == 1));
             case KvRequestLayout.SET_STRICT ->
                 check(length, keyLength == 0 && valueLength == 0 && (argument == 0 || argument == 1));
             case KvRequestLayout.LEASE_REVOKE, KvRequestLayout.REFUSED ->

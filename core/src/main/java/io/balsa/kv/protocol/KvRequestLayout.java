@@ -41,6 +41,7 @@ import org.agrona.MutableDirectBuffer;
  *   RIGHTS     (query)    -            -                    0                                 -
  *   OWN_RIGHTS (query)    -            -                    0                                 -
  *   SET_STRICT            -            -                    1 for the strict policy, or 0     -
+ *   SET_SECRET            -            random bytes         1 to replace a secret in use      -
  *   REFUSED               -            -                    code of the status to answer with -
  *   RAISE_ALARM, DISARM_ALARM, ALARMS: see {@link KvAlarmLayout}
  * </pre>
@@ -144,6 +145,9 @@ public final class KvRequestLayout {
     /** Stands in the log for a command that the leader has refused because its sender is unknown. */
     public static final int REFUSED = 41;
 
+    /** Sets the secret with which a gateway acts for the user of a certificate, see {@link KvLogins}. */
+    public static final int SET_SECRET = 42;
+
     /** If this bit is set in the argument of {@link #SCAN}, the response omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
     /** Maximum number of entries that a {@link #SCAN} can request. */
@@ -167,7 +171,7 @@ public final class KvRequestLayout {
             case PUT, DELETE, COMPARE_VERSION, COMPARE_VALUE, APPEND, GET, SCAN -> 0;
             case DELETE_IF_VERSION, DELETE_IF_VALUE -> 1;
             case RAISE_ALARM, DISARM_ALARM, ALARMS, OWN_RIGHTS -> ALARMS_SINCE;
-            case SET_STRICT, REFUSED -> STRICT_ACCESS_SINCE;
+            case SET_STRICT, SET_SECRET, REFUSED -> STRICT_ACCESS_SINCE;
             default -> REVISIONS_SINCE;
         };
     }

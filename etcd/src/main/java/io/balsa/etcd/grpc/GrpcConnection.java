@@ -73,7 +73,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
     final SendScheduler scheduler;
     final FloodGuard floods;
     private final GrpcServer server;
-    private final Channel channel;
+    final Channel channel;
     private final DefaultHttp2FrameReader reader =
             new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_DECODED_HEADER_BYTES));
     private final Frames listener = new Frames();

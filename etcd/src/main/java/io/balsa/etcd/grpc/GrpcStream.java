@@ -5,6 +5,7 @@ import io.balsa.etcd.memory.MessageRoom;
 import io.balsa.etcd.memory.Spool;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
@@ -134,6 +135,11 @@ public final class GrpcStream {
     /** Returns the header fields of the request. The caller must not change them. */
     public Http2Headers headers() {
         return headers;
+    }
+
+    /** Returns the channel of the connection, for its attributes. */
+    public Channel channel() {
+        return connection.channel;
     }
 
     /** Sends an answer. Ignored after the end of the call. */

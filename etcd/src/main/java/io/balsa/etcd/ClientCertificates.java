@@ -1,0 +1,94 @@
+package io.balsa.etcd;
+
+import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.protocol.KvText;
+import io.balsa.tls.CertificateUser;
+import io.balsa.tls.TlsFailure;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the user of a connection from the client's certificate, and logs failed handshakes.
+ *
+ * <p>Threading: any thread.
+ */
+final class ClientCertificates {
+    private static final System.Logger LOGGER = System.getLogger("io.balsa.tls");
+    private static final AttributeKey<Supplier<byte @Nullable []>> TOKEN =
+            AttributeKey.valueOf(ClientCertificates.class, "token");
+
+    /** Anyone who reaches the port can fail a handshake, so the log gets a limited number of lines. */
+    private static final int LINES_PER_PERIOD = 20;
+
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(20);
+
+    private final ServerTls tls;
+    private final KvStateMachine store;
+    private long periodStartNs = System.nanoTime();
+    private long failures;
+
+    private ClientCertificates(final ServerTls tls, final KvStateMachine store) {
+        this.tls = tls;
+        this.store = store;
+    }
+
+    /** Returns the step that encrypts a new connection. It does nothing if {@code tls} is null. */
+    static Consumer<Channel> securing(final @Nullable ServerTls tls, final KvStateMachine store) {
+        return tls == null ? channel -> {} : new ClientCertificates(tls, store)::secure;
+    }
+
+    /** Returns the token that the client has sent, or else the token for the user of its certificate. Returns null if there is neither. */
+    static @Nullable String token(final Channel channel, final @Nullable CharSequence sent) {
+        if (sent != null) {
+            return sent.toString();
+        }
+        final byte[] token = channel.hasAttr(TOKEN) ? channel.attr(TOKEN).get().get() : null;
+        return token == null ? null : HexFormat.of().formatHex(token);
+    }
+
+    private void secure(final Channel channel) {
+        final SslHandler handler = tls.context().newHandler(channel.alloc());
+        final SocketAddress address = channel.remoteAddress();
+        channel.pipeline().addLast(handler);
+        final var unused = handler.handshakeFuture().addListener(handshake -> {
+            if (handshake.cause() instanceof SSLException failure) {
+                log(address, failure);
+            } else if (handshake.isSuccess() && tls.checksClients()) {
+                final String user = CertificateUser.named(
+                        (X509Certificate) handler.engine().getSession().getPeerCertificates()[0]);
+                if (!user.equals(CertificateUser.NONE)) {
+                    channel.attr(TOKEN).set(() -> KvCallers.of(store).gatewayToken(user));
+                }
+            }
+        });
+    }
+
+    private synchronized void log(final SocketAddress address, final SSLException failure) {
+        final long nowNs = System.nanoTime();
+        if (nowNs - periodStartNs >= PERIOD_NS) {
+            periodStartNs = nowNs;
+            failures = 0;
+        }
+        if (++failures <= LINES_PER_PERIOD) {
+            final String reason = failure instanceof NotSslRecordException
+                    ? "the client does not use TLS"
+                    : TlsFailure.reason(failure, "the certificate of the client")
+                            .replace("tls.authorities", ServerTls.AUTHORITIES);
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "a connection to etcd.port is rejected: address=" + address + ", reason=" + KvText.name(reason)
+                            + (failures == LINES_PER_PERIOD ? "; the next rejections may not be logged" : ""));
+        }
+    }
+}
