@@ -196,6 +196,10 @@ final class Follower {
         state.onLeaderCommitted(isLeadersOwn ? index : Math.min(index, matchedIndex));
     }
 
+    void skipHeartbeatReply() {
+        heartbeatReplyOwed = false;
+    }
+
     /** Requests a snapshot because the node's own state is lost or may be damaged. The node's log may still match the leader's log. */
     void requestSnapshot() {
         if (wantedSnapshotIndex == NONE) {

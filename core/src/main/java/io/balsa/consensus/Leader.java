@@ -115,6 +115,28 @@ final class Leader {
         return Math.min(heartbeatAtTick + config.heartbeatTicks(), quorumAtTick + config.electionTicks());
     }
 
+    boolean isHeartbeatDue() {
+        return replication.areHeartbeatsOwed();
+    }
+
+    /** Returns whether the whole log is committed, and no read, transfer or membership change is open. */
+    boolean isIdle() {
+        return state.commitIndex() == state.lastIndex()
+                && state.memberships().isEmpty()
+                && !transfer.isUnderWay()
+                && reads.isIdle();
+    }
+
+    /** Drops the due heartbeats. The resting members send no answers, so they count as heard, and the check of the quorum starts again. */
+    void onRest(final long restingMask) {
+        replication.skipHeartbeats();
+        reads.skipLeaseRound();
+        quorumAtTick = clock.now();
+        for (long left = restingMask; left != 0; left &= left - 1) {
+            tracker.progressAt(Long.numberOfTrailingZeros(left)).onHeard();
+        }
+    }
+
     // ---- Proposals
 
     /**

@@ -66,6 +66,15 @@ final class LeaderReads {
         leaseRoundDue = isLeaseOn();
     }
 
+    void skipLeaseRound() {
+        leaseRoundDue = false;
+    }
+
+    /** Returns whether no read waits for a round or for its confirmation. */
+    boolean isIdle() {
+        return own.unansweredReadId() == 0 && !peers.isWaiting() && !peers.hasUnconfirmedRound();
+    }
+
     void onPeerRequest(final int peerId, final long readId, final boolean unanimous) {
         peers.onRequest(peerId, readId, unanimous);
     }

@@ -141,6 +141,7 @@ public class Raft {
      * @return same as {@link #requestRead}
      */
     public long requestLeaseRead(final long nowNs) {
+        roles.onLeaseUsed();
         return isLeader() ? roles.leader().requestLeaseRead(nowNs) : requestRead();
     }
 
@@ -160,6 +161,7 @@ public class Raft {
     /** Returns {@link RaftStatus#holdsLease}. From this call on, the node wants a lease, and renews it with each heartbeat if allowed. */
     public boolean tryLease(final long nowNs) {
         wantLease(true);
+        roles.onLeaseUsed();
         return isLeader() && roles.leader().holdsLease(nowNs);
     }
 
@@ -349,6 +351,11 @@ public class Raft {
     /** Returns the origins of this node's log and of the peers' logs. With origins, the core detects a cluster that was created twice. */
     public Origins origins() {
         return state.origins();
+    }
+
+    /** Returns the rules by which an idle group stops its heartbeats. Only a process with many groups needs them. */
+    public Rest rest() {
+        return roles.rest(this);
     }
 
     /** Reports a broken connection to a peer. Sent messages may be lost. */

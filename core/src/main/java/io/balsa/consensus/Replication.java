@@ -29,6 +29,14 @@ final class Replication {
         heartbeatsOwed = true;
     }
 
+    boolean areHeartbeatsOwed() {
+        return heartbeatsOwed;
+    }
+
+    void skipHeartbeats() {
+        heartbeatsOwed = false;
+    }
+
     /** Sets whether this leader has proposed its own removal from the voters, and has not applied that change yet. */
     void leaving(final boolean isProposed) {
         isLeaving = isProposed;

@@ -34,6 +34,9 @@ final class Roles {
     /** Null if the first election was never delayed, or once this node has known a leader. */
     private @Nullable FirstElection firstElection;
 
+    /** Null unless the owner lets the group rest. */
+    private @Nullable Rest rest;
+
     private long heardAtTick;
     /** Tick at which this node last sent an answer while a long message was still arriving. */
     private long partAnsweredAtTick;
@@ -94,6 +97,19 @@ final class Roles {
 
     ElectionTimer timer() {
         return timer;
+    }
+
+    Rest rest(final Raft raft) {
+        if (rest == null) {
+            rest = new Rest(raft, state, this, tracker, reads);
+        }
+        return rest;
+    }
+
+    void onLeaseUsed() {
+        if (rest != null && isLeader()) {
+            rest.onLeaseUsed();
+        }
     }
 
     boolean isLeader() {
@@ -176,6 +192,9 @@ final class Roles {
     // ---- Time
 
     void tick() {
+        if (rest != null && rest.ignoresTicks()) {
+            return;
+        }
         if (firstElection != null) {
             firstElection.tick();
             checkFirstElection(firstElection);
@@ -431,6 +450,9 @@ final class Roles {
             throw new InvariantViolation("two leaders in one term: term=" + term + ", leaderId=" + state.leaderId()
                     + ", from=" + from + ", nodeId=" + state.nodeId());
         }
+        if (rest != null) {
+            rest.onLeaderHeard(from);
+        }
         if (!sameTerm || state.role() != Role.FOLLOWER || state.leaderId() == 0) {
             becomeFollower(term, from);
         }
@@ -480,6 +502,9 @@ final class Roles {
 
     /** Handles a broken connection. The leader then asks the follower again how far their logs agree. */
     void onPeerUnreachable(final int peerId) {
+        if (rest != null) {
+            rest.onUnreachable(peerId);
+        }
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
             leader.onUnreachable(slot, peerId);

@@ -94,6 +94,11 @@ public final class Progress {
         return matchIndex < acknowledgedIndex;
     }
 
+    /** Returns whether the member has acknowledged the whole log on its current connection, and wants no snapshot. */
+    public boolean hasAll(final long lastIndex) {
+        return state == ProgressState.REPLICATE && matchIndex == lastIndex && requestedSnapshotIndex == NO_REQUEST;
+    }
+
     /** Returns the next index to send. */
     public long nextIndex() {
         return nextIndex;

@@ -115,7 +115,11 @@ final class Cores {
                 node.proposeMembership(Changes.changeOf(Changes.valueOf(event.argument())), event.argument());
             case TRANSFER -> node.raft().transferLeadership(event.argument());
             case TRANSFER_WITHOUT_TAIL -> node.raft().transferWithoutTail(event.argument());
-            case READ -> node.read(event.argument(), false, clock);
+            case ALLOW_REST -> node.allowRest();
+            case BEAT -> node.raft().tick();
+            case STEP_DOWN -> node.raft().stepDown();
+            case CUT, NOTICE_CUT, RELINK, SILENCE, CLOG -> node.links().happen(event, node.raft());
+            case READ, FOLLOWER_READ -> node.read(event.argument(), false, clock);
             case LEASE_READ -> node.read(event.argument(), true, clock);
         }
     }

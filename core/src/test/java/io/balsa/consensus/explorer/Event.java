@@ -53,7 +53,25 @@ record Event(Kind kind, int nodeId, int argument) {
         /** The node gets a read; the argument is the index that it must reflect. */
         READ,
         /** The node gets a read that may use the lease; the argument is the index that it must reflect. */
-        LEASE_READ
+        LEASE_READ,
+        /** Only in a prologue: the node may rest from now on, and messages follow the rules of {@link Links}. */
+        ALLOW_REST,
+        /** The next heartbeat of a leader is due. */
+        BEAT,
+        /** A leader steps down by itself. */
+        STEP_DOWN,
+        /** A follower gets a read; the argument is the index that it must reflect. */
+        FOLLOWER_READ,
+        /** The node loses its link to the node in the argument, with all messages. */
+        CUT,
+        /** The node notices that the node in the argument has lost their link. */
+        NOTICE_CUT,
+        /** The link to the node in the argument opens again, at both ends. */
+        RELINK,
+        /** The beats from the host in the argument stop, or arrive again. */
+        SILENCE,
+        /** The queue for the node in the argument fills up, or has room again. */
+        CLOG
     }
 
     private static final Kind[] KINDS = Kind.values();

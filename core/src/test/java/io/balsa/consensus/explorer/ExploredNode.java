@@ -4,6 +4,7 @@ import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.Rest;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.SnapshotVerdict;
 import io.balsa.consensus.membership.Membership;
@@ -20,7 +21,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A core with its disk. It consists only of arrays and numbers, so that {@link ObjectGraph} can copy it. */
-final class ExploredNode extends MessagingOutput implements Receiver {
+final class ExploredNode extends MessagingOutput implements Receiver, Rest.Output {
     /**
      * A pending write of the hard state, of a mark or of the log, which are separate files.
      *
@@ -48,7 +49,10 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     private final RaftConfig config;
     private final Membership firstMembership;
     private final boolean syncs;
+    private final Links links = new Links();
+
     private Raft raft;
+    private boolean mayRest;
     private SimulatedLog log;
     private SimulatedLog durableLog;
     private @Nullable SimulatedLog copiedLog;
@@ -119,6 +123,18 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         return nextTickNs;
     }
 
+    Links links() {
+        return links;
+    }
+
+    boolean isResting() {
+        return mayRest && raft.rest().isResting();
+    }
+
+    boolean isReading() {
+        return readId != 0;
+    }
+
     boolean hasWrites() {
         return writes.length > 0;
     }
@@ -131,6 +147,10 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     }
 
     // ---- events
+
+    void allowRest() {
+        mayRest = true;
+    }
 
     void persist() {
         final Write write = writes[0];
@@ -152,6 +172,9 @@ final class ExploredNode extends MessagingOutput implements Receiver {
 
     /** @param logWritten whether the operating system has written the log, but not the hard state */
     void crash(final boolean logWritten) {
+        if (mayRest) {
+            links.cutAll();
+        }
         if (logWritten) {
             durableLog = log.copy();
         }
@@ -264,7 +287,9 @@ final class ExploredNode extends MessagingOutput implements Receiver {
         boolean told;
         do {
             final long commitIndex = raft.commitIndex();
-            told = raft.drain(this);
+            told = mayRest
+                    ? raft.rest().drain(this, links.presentMask(raft.membership(), id()), true)
+                    : raft.drain(this);
             if (raft.commitIndex() > commitIndex) {
                 committedUnder = raft.membership();
             }
@@ -379,9 +404,23 @@ final class ExploredNode extends MessagingOutput implements Receiver {
     // ---- output of the core
 
     @Override
+    public boolean sendRest(final int peerId, final long term, final long index) {
+        return send(new Message.Rest(id(), peerId, term, index));
+    }
+
+    @Override
+    public boolean sendWake(final int peerId) {
+        return send(new Message.Wake(id(), peerId));
+    }
+
+    @Override
     protected boolean send(final Message message) {
+        if (!links.accepts(message.to())) {
+            return false;
+        }
+        // A Wake says nothing about the log.
         Violation.unless(
-                raft.status().mayVote() == (lostIndex == 0),
+                message instanceof Message.Wake || raft.status().mayVote() == (lostIndex == 0),
                 "marks: node %d sends %s, but its durable loss mark is %d",
                 id(),
                 message,

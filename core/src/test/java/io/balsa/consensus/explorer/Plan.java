@@ -233,6 +233,7 @@ record Plan(
                 restart(3),
                 stale()));
         plans.addAll(RecoveryPlans.all());
+        plans.addAll(RestPlans.all());
         return plans;
     }
 
@@ -250,7 +251,7 @@ record Plan(
             case "restart" -> restart(nodes);
             case "stale" -> stale();
             default ->
-                RecoveryPlans.all().stream()
+                all().stream()
                         .filter(plan -> plan.name.equals(name))
                         .findFirst()
                         .orElseThrow(() ->
@@ -274,8 +275,18 @@ record Plan(
         return false;
     }
 
+    /** Returns whether the nodes may rest. No message is then lost because of the window. */
+    boolean rests() {
+        return window == Integer.MAX_VALUE;
+    }
+
+    /** Returns whether events of a kind need no budget, because they only finish what another event has begun. */
+    static boolean isFree(final Kind kind) {
+        return kind == Kind.DELIVER || kind == Kind.PERSIST || kind == Kind.NOTICE_CUT || kind == Kind.RELINK;
+    }
+
     int budgetOf(final Kind kind) {
-        return budget.getOrDefault(kind, kind == Kind.DELIVER || kind == Kind.PERSIST ? (int) Byte.MAX_VALUE : 0);
+        return budget.getOrDefault(kind, isFree(kind) ? (int) Byte.MAX_VALUE : 0);
     }
 
     RaftConfig configOf(final int nodeId) {

@@ -71,12 +71,13 @@ final class ScenarioScript {
             case FORBID_LEASE -> comment("node " + id + " may have no lease");
             case CAMPAIGN -> directive("campaign " + id);
             case TIMEOUT -> directive("tick-election " + id);
-            case TICK -> directive("tick-heartbeat " + id);
+            case TICK, BEAT -> directive("tick-heartbeat " + id);
             case PROPOSE -> directive("propose " + id + " data");
             case CHANGE -> change(id, Changes.changeOf(Changes.valueOf(event.argument())));
             case TRANSFER -> directive("transfer-leadership from=" + id + " to=" + event.argument());
             case TRANSFER_WITHOUT_TAIL -> comment("node " + id + " tells node " + event.argument() + " to campaign");
-            case READ, LEASE_READ -> directive("read-index " + id + " read");
+            case ALLOW_REST, STEP_DOWN, CUT, NOTICE_CUT, RELINK, SILENCE, CLOG -> comment(event.toString());
+            case READ, LEASE_READ, FOLLOWER_READ -> directive("read-index " + id + " read");
         }
         directive("process-ready " + id);
     }

@@ -58,6 +58,14 @@ final class World {
         return underWay.length == 0;
     }
 
+    boolean isQuietBetween(final int one, final int other) {
+        return Arrays.stream(underWay).noneMatch(message -> isBetween(message, one, other));
+    }
+
+    private boolean isBetween(final int message, final int one, final int other) {
+        return linkOf(message) == (one << 8 | other) || linkOf(message) == (other << 8 | one);
+    }
+
     /** Returns an event that delivers a message or completes a write, for the time before the exploration. */
     @Nullable
     Event anyProgress() {
@@ -83,7 +91,7 @@ final class World {
     List<Event> events() {
         final List<Event> events = new ArrayList<>();
         for (int i = 0; i < underWay.length; i++) {
-            if (i == 0 || underWay[i] != underWay[i - 1]) {
+            if (plan.rests() ? firstOfLink(underWay, i) == i : i == 0 || underWay[i] != underWay[i - 1]) {
                 events.add(delivery(Kind.DELIVER, underWay[i]));
                 if (mayHappen(Kind.DUPLICATE)) {
                     events.add(delivery(Kind.DUPLICATE, underWay[i]));
@@ -92,8 +100,28 @@ final class World {
         }
         for (int id = 1; id <= states.length; id++) {
             addEventsOf(id, events);
+            if (plan.rests()) {
+                addRestEventsOf(id, events);
+            }
         }
         return events;
+    }
+
+    private void addRestEventsOf(final int id, final List<Event> events) {
+        final boolean leads = node(id).raft().isLeader();
+        addIf(leads && !node(id).isResting(), Kind.BEAT, id, 0, events);
+        addIf(leads, Kind.STEP_DOWN, id, 0, events);
+        addIf(!leads, Kind.FOLLOWER_READ, id, history.committedIndex(), events);
+        for (int peerId = 1; peerId <= states.length; peerId++) {
+            if (peerId != id) {
+                final boolean isCut = node(id).links().isCut(peerId);
+                final boolean isCutThere = node(peerId).links().isCut(id);
+                addIf(!isCut, isCutThere ? Kind.NOTICE_CUT : Kind.CUT, id, peerId, events);
+                addIf(isCut && isCutThere && id < peerId, Kind.RELINK, id, peerId, events);
+                addIf(!isCut, Kind.SILENCE, id, peerId, events);
+                addIf(!isCut, Kind.CLOG, id, peerId, events);
+            }
+        }
     }
 
     private void addEventsOf(final int id, final List<Event> events) {
@@ -146,6 +174,27 @@ final class World {
      * @throws Violation if a property is violated there
      */
     World after(final Event event) {
+        World next = afterStep(event);
+        if (plan.rests()) {
+            if (event.kind() == Kind.RELINK) {
+                next = next.afterStep(new Event(Kind.RELINK, event.argument(), event.nodeId()));
+            }
+            next = next.withoutLostMessages();
+            Links.check(next, states.length);
+        }
+        return next;
+    }
+
+    private World withoutLostMessages() {
+        final int[] left = Arrays.stream(underWay)
+                .filter(number -> !node(cores.message(number).to())
+                        .links()
+                        .isCut(cores.message(number).from()))
+                .toArray();
+        return new World(plan, cores, states, left, spent, clock, history);
+    }
+
+    private World afterStep(final Event event) {
         final int nextClock = clockAt(event);
         final int position = event.nodeId() - 1;
         final Cores.Outcome outcome = cores.step(states[position], event, nextClock);
@@ -159,7 +208,7 @@ final class World {
             nextUnderWay = with(nextUnderWay, message);
         }
         final byte[] nextSpent = spent.clone();
-        if (event.kind() != Kind.DELIVER && event.kind() != Kind.PERSIST) {
+        if (!Plan.isFree(event.kind())) {
             nextSpent[event.kind().ordinal()]++;
         }
         final ExploredNode[] nodes = new ExploredNode[states.length];

@@ -195,4 +195,20 @@ public sealed interface Message {
             }
         }
     }
+
+    /** A request of the leader to rest. */
+    record Rest(int from, int to, long term, long index) implements Message {
+        @Override
+        public void deliver(final Receiver receiver) {
+            receiver.raft().rest().onRest(from, term, index);
+        }
+    }
+
+    /** The end of a rest. */
+    record Wake(int from, int to) implements Message {
+        @Override
+        public void deliver(final Receiver receiver) {
+            receiver.raft().rest().onWake(from);
+        }
+    }
 }

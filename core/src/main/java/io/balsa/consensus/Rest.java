@@ -1,0 +1,244 @@
+package io.balsa.consensus;
+
+import io.balsa.consensus.progress.ProgressTracker;
+import io.balsa.consensus.quorum.JointQuorum;
+import io.balsa.consensus.quorum.VoteResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets an idle group <em>rest</em>: its members send nothing and count no ticks. A heartbeat between their hosts replaces the group's own.
+ *
+ * <p>When a heartbeat is due and all <em>present</em> members have the whole log, the leader sends them {@code Rest} instead. A member is
+ * present while it is connected and its host's heartbeats arrive. Then each node rests until one of these happens:
+ *
+ * <pre>
+ *   the leader     has any output, such as a new entry or a read; is asked for its lease; or a member comes or goes
+ *   a follower     gets another message from a leader; needs its leader; or the leader is no longer present
+ *   either one     gets Wake, or changes its role or term
+ * </pre>
+ *
+ * <p>A leader that wakes up sends heartbeats again, and they wake the followers. In all other cases, a node sends {@code Wake} to each peer
+ * that may still rely on it. So messages must arrive in order, and any loss must be reported to both sides with
+ * {@link Raft#onPeerUnreachable}.
+ *
+ * <p>Leases stay safe: a follower's wait for the end of a lease only gets longer, and the leader's lease runs out by the clock.
+ *
+ * <p>Threading: the owner of the {@link Raft}.
+ */
+public final class Rest {
+    /** The outputs of a group that may rest. The methods return false if the message was not accepted. */
+    public interface Output extends RaftOutput {
+        /** Asks a follower to rest. The leader's log ends at {@code index}, and is committed. */
+        boolean sendRest(int peerId, long term, long index);
+
+        /** Tells a peer that it must not rest because of an earlier {@code Rest} between the two nodes. */
+        boolean sendWake(int peerId);
+    }
+
+    /** A peer with which this node has exchanged {@code Rest}. */
+    private static final class Partner {
+        private final int id;
+        private final @Nullable Partner next;
+        private boolean relies;
+        private boolean isWakeOwed;
+
+        Partner(final int id, final @Nullable Partner next) {
+            this.id = id;
+            this.next = next;
+        }
+    }
+
+    private final Raft raft;
+    private final RaftState state;
+    private final Roles roles;
+    private final ProgressTracker tracker;
+    private final ReadIndexQueue reads;
+
+    private @Nullable Partner first;
+    private boolean isResting;
+    private boolean isLeaseUsed;
+
+    // The term, leader and present members at the last Rest.
+    private long term;
+    private int leaderId;
+    private long restingMask;
+
+    Rest(
+            final Raft raft,
+            final RaftState state,
+            final Roles roles,
+            final ProgressTracker tracker,
+            final ReadIndexQueue reads) {
+        this.raft = raft;
+        this.state = state;
+        this.roles = roles;
+        this.tracker = tracker;
+        this.reads = reads;
+    }
+
+    /** Returns whether this node ignores ticks, and has no message left to send. Valid after {@link #drain}. */
+    public boolean isResting() {
+        boolean isDone = isResting;
+        for (Partner partner = first; partner != null; partner = partner.next) {
+            isDone &= !partner.isWakeOwed;
+        }
+        return isDone;
+    }
+
+    /** Handles {@link Output#sendRest}. It also counts as a heartbeat. */
+    public void onRest(final int from, final long leaderTerm, final long index) {
+        raft.onHeartbeat(from, leaderTerm, index, 0);
+        final boolean agrees = state.term() == leaderTerm
+                && state.leaderId() == from
+                && state.commitIndex() == index
+                && canFollowerRest();
+        if (agrees) {
+            releasePartners();
+            roles.follower().skipHeartbeatReply();
+            term = leaderTerm;
+            leaderId = from;
+            isResting = true;
+        }
+        set(from, agrees, !agrees);
+    }
+
+    /** Handles {@link Output#sendWake}. */
+    public void onWake(final int from) {
+        if (roles.isLeader()) {
+            isResting = false;
+        } else if (from == leaderId) {
+            onLeaderHeard(from);
+        }
+    }
+
+    /**
+     * Replaces {@link Raft#drain}. Call it also whenever a member comes or goes.
+     *
+     * @param presentMask one bit for the slot of each other member that is present
+     * @param mayBegin false if the owner still needs the heartbeats of this leader
+     */
+    public boolean drain(final Output output, final long presentMask, final boolean mayBegin) {
+        final boolean leads = roles.isLeader();
+        boolean told = false;
+        if (leads && !isResting && roles.leader().isHeartbeatDue()) {
+            told = mayBegin && !isLeaseUsed && canLeaderRest(presentMask) && begin(output, presentMask);
+            isLeaseUsed = false;
+        }
+        final boolean hasOutput = raft.drain(output);
+        if (isResting) {
+            isResting = isSameLeader()
+                    && (leads
+                            ? !hasOutput && presentMask == restingMask && canLeaderRest(presentMask)
+                            : isLeaderIn(presentMask) && canFollowerRest());
+        }
+        releasePartners();
+        return drainWakes(output) || told || hasOutput;
+    }
+
+    boolean ignoresTicks() {
+        return isResting;
+    }
+
+    /** The sender is awake, so it needs no {@code Wake}. */
+    void onLeaderHeard(final int from) {
+        if (isResting && from == leaderId) {
+            set(from, false, false);
+        }
+        isResting = false;
+    }
+
+    void onUnreachable(final int peerId) {
+        isResting &= !roles.isLeader() && peerId != leaderId;
+        set(peerId, false, false);
+    }
+
+    /** A lease needs heartbeats, so the leader stays awake as long as each heartbeat interval has a use of the lease. */
+    void onLeaseUsed() {
+        isLeaseUsed = true;
+        isResting = false;
+    }
+
+    private boolean canFollowerRest() {
+        return state.commitIndex() == state.lastIndex()
+                && state.isHardStateDurable()
+                && roles.lostEntries().mayVote()
+                && !roles.follower().isSnapshotWanted()
+                && reads.unansweredReadId() == 0;
+    }
+
+    private boolean canLeaderRest(final long presentMask) {
+        final int ownSlot = tracker.slotOf(state.nodeId());
+        if (ownSlot < 0 || !roles.leader().isIdle()) {
+            return false;
+        }
+        for (long left = presentMask; left != 0; left &= left - 1) {
+            if (!tracker.progressAt(Long.numberOfTrailingZeros(left)).hasAll(state.lastIndex())) {
+                return false;
+            }
+        }
+        return JointQuorum.vote(tracker.membership(), presentMask | 1L << ownSlot, 0) == VoteResult.WON;
+    }
+
+    private boolean isSameLeader() {
+        return state.term() == term && state.leaderId() == leaderId;
+    }
+
+    private boolean isLeaderIn(final long presentMask) {
+        final int slot = tracker.slotOf(leaderId);
+        return slot >= 0 && (presentMask >>> slot & 1) != 0;
+    }
+
+    /** Returns whether any message was sent. If one is refused, the heartbeats go out as usual. */
+    private boolean begin(final Output output, final long presentMask) {
+        term = state.term();
+        leaderId = state.nodeId();
+        restingMask = presentMask;
+        for (long left = presentMask; left != 0; left &= left - 1) {
+            final int peerId = tracker.memberAt(Long.numberOfTrailingZeros(left));
+            if (!output.sendRest(peerId, term, state.lastIndex())) {
+                return left != presentMask;
+            }
+            set(peerId, true, false);
+        }
+        roles.leader().onRest(presentMask);
+        isResting = true;
+        return presentMask != 0;
+    }
+
+    /** A partner may keep resting only while this node leads it, or rests as its follower. Any other partner must be woken. */
+    private void releasePartners() {
+        for (Partner partner = first; partner != null; partner = partner.next) {
+            if (partner.relies
+                    && !(isSameLeader() && (roles.isLeader() ? tracker.slotOf(partner.id) >= 0 : isResting))) {
+                partner.relies = false;
+                partner.isWakeOwed = true;
+            }
+        }
+    }
+
+    private boolean drainWakes(final Output output) {
+        boolean sent = false;
+        for (Partner partner = first; partner != null; partner = partner.next) {
+            if (partner.isWakeOwed && output.sendWake(partner.id)) {
+                partner.isWakeOwed = false;
+                sent = true;
+            }
+        }
+        return sent;
+    }
+
+    private void set(final int peerId, final boolean relies, final boolean isWakeOwed) {
+        Partner partner = first;
+        while (partner != null && partner.id != peerId) {
+            partner = partner.next;
+        }
+        if (partner == null && (relies || isWakeOwed)) {
+            partner = new Partner(peerId, first);
+            first = partner;
+        }
+        if (partner != null) {
+            partner.relies = relies;
+            partner.isWakeOwed = isWakeOwed;
+        }
+    }
+}

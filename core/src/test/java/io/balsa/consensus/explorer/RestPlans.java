@@ -1,0 +1,57 @@
+package io.balsa.consensus.explorer;
+
+import io.balsa.consensus.explorer.Event.Kind;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import java.util.List;
+import java.util.Map;
+
+/** Plans for a group that rests. Each begins while the leader's requests to rest are on their way. An expired timer is a proposal. */
+final class RestPlans {
+    private static final List<Event> PROLOGUE = List.of(
+            new Event(Kind.ALLOW_REST, 1, 0),
+            new Event(Kind.ALLOW_REST, 2, 0),
+            new Event(Kind.ALLOW_REST, 3, 0),
+            new Event(Kind.BEAT, 1, 0));
+
+    private RestPlans() {}
+
+    static List<Plan> all() {
+        return List.of(
+                plan("rest-work", false, Map.of(Kind.BEAT, 1, Kind.PROPOSE, 1, Kind.FOLLOWER_READ, 1, Kind.CLOG, 2)),
+                plan("rest-links", false, Map.of(Kind.BEAT, 2, Kind.PROPOSE, 1, Kind.CUT, 1, Kind.SILENCE, 2)),
+                plan("rest-leaders", false, Map.of(Kind.BEAT, 1, Kind.STEP_DOWN, 1, Kind.CAMPAIGN, 1, Kind.CLOG, 2)),
+                plan("rest-members", false, Map.of(Kind.BEAT, 1, Kind.CHANGE, 1, Kind.TRANSFER, 1, Kind.CLOG, 2)),
+                plan("rest-loss", false, Map.of(Kind.BEAT, 2, Kind.CRASH, 1, Kind.LOSE_DISK, 1)),
+                plan(
+                        "rest-lease",
+                        true,
+                        Map.of(
+                                Kind.TICK,
+                                2 * Plan.ELECTION_TICKS,
+                                Kind.CAMPAIGN,
+                                1,
+                                Kind.SILENCE,
+                                2,
+                                Kind.LEASE_READ,
+                                1)));
+    }
+
+    private static Plan plan(final String name, final boolean leases, final Map<Kind, Integer> budget) {
+        final List<MembershipChange> changes =
+                List.of(MembershipChange.builder().remove(3).build());
+        return new Plan(
+                name,
+                3,
+                Membership.ofVoters(1, 2, 3),
+                changes,
+                true,
+                PROLOGUE,
+                false,
+                false,
+                Integer.MAX_VALUE,
+                leases,
+                leases,
+                budget);
+    }
+}
