@@ -35,6 +35,9 @@
         <group name="firstMembers" id="6" dimensionType="groupSizeEncoding" description="First members of the cluster; empty if not known">
             <field name="memberId" id="7" type="int32" description="Node id, from 1, in ascending order"/>
         </group>
+        <group name="loops" id="8" dimensionType="groupSizeEncoding" description="Only in format 2, with one element">
+            <field name="loopCount" id="9" type="int32" description="Number of shared logs"/>
+        </group>
     </sbe:message>
     <sbe:message name="HardState" id="2" description="One of the two slots of the file hard-state (paper, figure 2, persistent state)">
         <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>
@@ -159,6 +162,28 @@
         <field name="term" id="7" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
         <field name="awaited" id="8" type="int32"
                description="1 if this is the origin of a snapshot that the node began to receive, otherwise 0; older files do not have this field"/>
+    </sbe:message>
+    <sbe:message name="GroupState" id="14" description="A record of a shared log: all that a group stores beside its entries">
+        <field name="term" id="1" type="int64" description="Latest term that the replica has seen"/>
+        <field name="baseIndex" id="2" type="int64" description="The entries up to this index are removed"/>
+        <field name="baseTerm" id="3" type="int64" description="Term of the entry at baseIndex"/>
+        <field name="lastIndex" id="4" type="int64" description="Entries after this index in earlier records are removed"/>
+        <field name="lostIndex" id="5" type="int64" description="The loss mark, 0 for none"/>
+        <field name="membershipIndex" id="6" type="int64" description="The membership mark, 0 for none"/>
+        <field name="membershipTerm" id="7" type="int64" description="Term of the entry at membershipIndex"/>
+        <field name="origin" id="8" type="int64" description="As in OriginMark"/>
+        <field name="originIndex" id="9" type="int64" description="As in OriginMark"/>
+        <field name="originTerm" id="10" type="int64" description="As in OriginMark"/>
+        <field name="votedFor" id="11" type="int32" description="Candidate that received the vote in this term, 0 for none"/>
+        <field name="originAwaited" id="12" type="int32" description="As in OriginMark"/>
+        <field name="removed" id="13" type="int32" description="1 for a tombstone"/>
+        <group name="firstMembers" id="14" dimensionType="groupSizeEncoding" description="First members of the group">
+            <field name="memberId" id="15" type="int32" description="Node id, from 1, in ascending order"/>
+        </group>
+        <group name="peers" id="16" dimensionType="groupSizeEncoding" description="As in PeerIndex">
+            <field name="heldIndex" id="17" type="int64" description="Highest index that the member has reported"/>
+            <field name="peerId" id="18" type="int32" description="Node id of the member"/>
+        </group>
     </sbe:message>
     <sbe:message name="ArchiveHead" id="20" description="Start of a file with entries in an archive; written again whenever the file has grown">
         <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>

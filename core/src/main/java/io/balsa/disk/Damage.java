@@ -11,6 +11,9 @@ public final class Damage {
     /** Name of the snapshots' subdirectory. If a snapshot in it is damaged, the node may be able to use another snapshot. */
     public static final String SNAPSHOT_DIRECTORY = "snapshots";
 
+    /** Name of the subdirectory of a host with the shared logs. The log of loop 0 is in {@code loops/0/log}. */
+    public static final String LOOPS_DIRECTORY = "loops";
+
     private static final String REPLACE =
             "restore the data directory from a copy taken after the node last stopped, or replace this node";
 
@@ -53,8 +56,9 @@ public final class Damage {
     private static String wayOut(final Path file) {
         final Path parent = file.toAbsolutePath().getParent();
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
+            final boolean isShared = parent.resolve("../..").normalize().endsWith(LOOPS_DIRECTORY);
             return "nothing was changed; the command scripts/log repair "
-                    + PathText.quoted(parent.resolve("..").normalize())
+                    + PathText.quoted(parent.resolve(isShared ? "../../.." : "..").normalize())
                     + " removes the damaged part of the log and the entries after it."
                     + " The node then gets the removed entries from the other members";
         }

@@ -5,7 +5,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ public final class BenchLog implements AutoCloseable {
     }
 
     /** Opens the hard state file in the log's temporary directory. The caller must close it. */
-    public ReplicaState state() {
+    public ReplicaFiles state() {
         return directory.state();
     }
 

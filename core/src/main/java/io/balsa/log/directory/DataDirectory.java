@@ -12,7 +12,6 @@ import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.PeerIndexFile;
 import io.balsa.log.state.ReplicaFiles;
-import io.balsa.log.state.ReplicaState;
 import io.balsa.log.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -152,7 +151,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Returns the state in the small files. The first call opens them, and they are closed with the directory. */
-    public ReplicaState state() {
+    public ReplicaFiles state() {
         try {
             if (state == null) {
                 state = new ReplicaFiles(disk, path, identity);
@@ -245,7 +244,7 @@ public final class DataDirectory implements AutoCloseable {
         unlock(lock, path);
     }
 
-    private static DiskLock lock(final Disk disk, final Path path) {
+    static DiskLock lock(final Disk disk, final Path path) {
         try {
             if (disk.exists(path) && !disk.isDirectory(path)) {
                 throw new StorageException("data directory is not a directory: path=" + path + "; name another one");
@@ -272,7 +271,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void unlock(final DiskLock lock, final Path path) {
+    static void unlock(final DiskLock lock, final Path path) {
         try {
             lock.close();
         } catch (final IOException e) {
@@ -280,7 +279,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static StorageException unusable(final Path path, final IOException e) {
+    static StorageException unusable(final Path path, final IOException e) {
         return StorageException.of("data directory cannot be used", path, e);
     }
 
@@ -313,12 +312,12 @@ public final class DataDirectory implements AutoCloseable {
      * Returns whether node id and cluster id are equal. Ignores the incarnation (the random number of the directory), which a starting node
      * does not know yet.
      */
-    private static boolean isSame(final StorageIdentity asked, final StorageIdentity found) {
+    static boolean isSame(final StorageIdentity asked, final StorageIdentity found) {
         return found.clusterId() == asked.clusterId() && found.nodeId() == asked.nodeId();
     }
 
     /** Returns the exception for a directory that has another owner. */
-    private static StorageException another(final Path path, final StorageIdentity asked, final StorageIdentity found) {
+    static StorageException another(final Path path, final StorageIdentity asked, final StorageIdentity found) {
         return found.clusterId() == asked.clusterId()
                 ? new StorageException("data directory belongs to another node: path=" + path + ", expected node "
                         + asked.nodeId() + ", found node " + found.nodeId()
@@ -329,7 +328,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Returns the exception for a full node that opens a witness's directory, or a witness that opens a full node's directory. */
-    private static StorageException otherKind(final Path path, final boolean isOfWitness) {
+    static StorageException otherKind(final Path path, final boolean isOfWitness) {
         return new StorageException((isOfWitness
                         ? "data directory belongs to a witness, and contains no data: path=" + path + "; set witness=1"
                         : "data directory belongs to a full node: path=" + path + "; remove the setting witness")
@@ -383,8 +382,8 @@ public final class DataDirectory implements AutoCloseable {
         return Arrays.stream(nodeIds).mapToObj(Integer::toString).collect(Collectors.joining(","));
     }
 
-    private static void refuseLeftovers(final Disk disk, final Path path, final Path file) {
-        for (final Path leftover : List.of(StateFile.HARD_STATE.pathIn(path), logOf(path))) {
+    static void refuseLeftovers(final Disk disk, final Path path, final Path file) {
+        for (final Path leftover : List.of(StateFile.HARD_STATE.pathIn(path), logOf(path), path.resolve(Damage.LOOPS_DIRECTORY))) {
             if (disk.exists(leftover)) {
                 throw Damage.missing(file, leftover.toString());
             }
@@ -416,7 +415,7 @@ public final class DataDirectory implements AutoCloseable {
      * Syncs the directory, to make the file names from an earlier process durable. If that process was killed between a rename and the
      * sync, the new names are visible but a power cut would undo them. All later steps rely on these names.
      */
-    private static void syncNames(final Disk disk, final Path path) throws IOException {
+    static void syncNames(final Disk disk, final Path path) throws IOException {
         disk.syncDirectory(path);
         disk.syncWayTo(path);
     }

@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.storage.NodeIdentityEncoder;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.disk.WholeFile;
@@ -21,8 +22,9 @@ import java.nio.file.Path;
  * @param complete false while the node creates the directory
  * @param firstMembers first members of the cluster, in ascending order; empty if not known
  * @param isWitness whether the node is a witness, whose log and snapshots contain no data
+ * @param loopCount number of shared logs in a {@link HostDirectory}; 0 for a node with one group
  */
-record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembers, boolean isWitness) {
+record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembers, boolean isWitness, int loopCount) {
     private static final String NAME = "node.id";
 
     /**
@@ -30,6 +32,17 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
      * If the flag were a new field, older releases would ignore it.
      */
     private static final int WITNESS = 1 << 14;
+
+    /** The format of a {@link HostDirectory}. Its other files have the same layout as in format 1, and keep that number. */
+    private static final int HOST_FORMAT = 2;
+
+    IdentityFile(final StorageIdentity identity, final boolean complete, final int[] firstMembers, final boolean isWitness) {
+        this(identity, complete, firstMembers, isWitness, 0);
+    }
+
+    boolean isOfHost() {
+        return loopCount > 0;
+    }
 
     static Path pathIn(final Path dataDirectory) {
         return dataDirectory.resolve(NAME);
@@ -40,7 +53,7 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         final StoredRecord record = new StoredRecord();
         final NodeIdentityEncoder encoder = new NodeIdentityEncoder()
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
-                .formatVersion(StorageFormat.VERSION | (isWitness ? WITNESS : 0))
+                .formatVersion((isOfHost() ? HOST_FORMAT : StorageFormat.VERSION) | (isWitness ? WITNESS : 0))
                 .nodeId(identity.nodeId())
                 .clusterId(identity.clusterId())
                 .incarnation(identity.incarnation())
@@ -49,11 +62,25 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         for (final int memberId : firstMembers) {
             members.next().memberId(memberId);
         }
+        if (isOfHost()) {
+            encoder.loopsCount(1).next().loopCount(loopCount);
+        }
         record.seal(encoder.encodedLength());
         WholeFile.replace(disk, pathIn(dataDirectory), file -> file.write(0, record.bytes()));
     }
 
+    /** Reads the file of a node with one group. */
     static IdentityFile read(final Disk disk, final Path dataDirectory) throws IOException {
+        final IdentityFile stored = readAny(disk, dataDirectory);
+        if (stored.isOfHost()) {
+            throw new StorageException("data directory belongs to a host with many groups: path=" + dataDirectory
+                    + ", expected format 1, found format 2; start a RaftHost with it, or copy one group out of it"
+                    + " with scripts/log extract");
+        }
+        return stored;
+    }
+
+    static IdentityFile readAny(final Disk disk, final Path dataDirectory) throws IOException {
         final Path path = pathIn(dataDirectory);
         final StoredRecord record = new StoredRecord();
         try (DiskFile file = disk.openToRead(path)) {
@@ -69,8 +96,8 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         }
         final NodeIdentityDecoder decoder =
                 new NodeIdentityDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
-        final boolean isWitness = decoder.formatVersion() == (StorageFormat.VERSION | WITNESS);
-        StorageFormat.check(path, isWitness ? StorageFormat.VERSION : decoder.formatVersion());
+        final boolean isWitness = (decoder.formatVersion() & WITNESS) != 0;
+        final int format = decoder.formatVersion() & ~WITNESS;
         final StorageIdentity identity =
                 new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation());
         final boolean complete = decoder.complete() != 0;
@@ -81,6 +108,11 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         for (int i = 0; i < firstMembers.length; i++) {
             firstMembers[i] = members.next().memberId();
         }
-        return new IdentityFile(identity, complete, firstMembers, isWitness);
+        final NodeIdentityDecoder.LoopsDecoder loops = decoder.loops();
+        final int loopCount = loops.hasNext() ? loops.next().loopCount() : 0;
+        if (format != HOST_FORMAT || loopCount == 0) {
+            StorageFormat.check(path, format);
+        }
+        return new IdentityFile(identity, complete, firstMembers, isWitness, loopCount);
     }
 }

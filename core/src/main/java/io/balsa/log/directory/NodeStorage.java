@@ -7,6 +7,7 @@ import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.ReplicaFiles;
 import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.NanoClock;
 public final class NodeStorage implements LoopStorage, ReplicaStorage {
     private final DataDirectory directory;
     private final int[] firstMembers;
-    private final ReplicaState state;
+    private final ReplicaFiles state;
     private final SegmentedLog files;
     private final LogSyncAgent sync;
     private final QueuedLog log;

@@ -9,6 +9,7 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.RoomToOverwrite;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.LogManifest;
 import io.balsa.log.format.SegmentHeader;
@@ -49,6 +50,7 @@ final class LogRecovery {
     private final Path directory;
     private final StorageIdentity identity;
     private final LogConfig config;
+    private final EntryConsumer consumer;
     private final OpenSegments open;
     /**
      * Holds the segment that is being read; {@code previousImage} holds the segment before it. Recovery detects an error at the end of a
@@ -74,11 +76,12 @@ final class LogRecovery {
     private long lastIndex;
     private long lastTerm;
 
-    private LogRecovery(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
+    private LogRecovery(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer consumer) {
         this.disk = disk;
         this.directory = directory;
         this.identity = identity;
         this.config = config;
+        this.consumer = consumer;
         open = new OpenSegments(config.maxMappedSegments());
     }
 
@@ -88,8 +91,8 @@ final class LogRecovery {
      * @throws StorageException if the log is damaged or cannot be read; the message has file, offset, expected and found value
      */
     static LogRecovery recover(
-            final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
-        final LogRecovery recovery = new LogRecovery(disk, directory, identity, config);
+            final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer consumer) {
+        final LogRecovery recovery = new LogRecovery(disk, directory, identity, config, consumer);
         boolean done = false;
         try {
             recovery.run();
@@ -337,7 +340,10 @@ final class LogRecovery {
         while (scan.next()) {
             durableEnd = scan.index() <= durableIndex ? scan.end() : durableEnd;
             segment.index().add((int) (scan.index() - segment.firstIndex()), scan.offset());
-            entries.add(scan.index(), scan.term(), EntryFrame.type(bytes, scan.offset()));
+            final int type = EntryFrame.type(bytes, scan.offset());
+            entries.add(scan.index(), scan.term(), type);
+            final int payloadLength = EntryFrame.length(bytes, scan.offset()) - EntryFrame.HEADER_LENGTH;
+            consumer.onEntry(scan.index(), scan.term(), type, bytes, scan.offset(), payloadLength);
         }
         if (scan.endsBeforeAnother()) {
             throw Damage.at(segment.path(), scan.end(), scan.expected(), scan.found());

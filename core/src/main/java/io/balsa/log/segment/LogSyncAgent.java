@@ -2,7 +2,7 @@ package io.balsa.log.segment;
 
 import io.balsa.log.DurableLog;
 import io.balsa.log.SyncPolicy;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.HardState;
 import io.balsa.monitoring.TimeHistogram;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -44,7 +44,7 @@ public final class LogSyncAgent implements Agent {
     private static final long SHORT_WRITE_NS = 1_000_000L;
 
     private final DurableLog log;
-    private final ReplicaState hardState;
+    private final HardState hardState;
     private final SyncPolicy policy;
     private final NanoClock clock;
     private final Runnable wakeup;
@@ -75,7 +75,7 @@ public final class LogSyncAgent implements Agent {
      */
     public LogSyncAgent(
             final DurableLog log,
-            final ReplicaState hardState,
+            final HardState hardState,
             final SyncPolicy policy,
             final NanoClock clock,
             final Runnable wakeup) {

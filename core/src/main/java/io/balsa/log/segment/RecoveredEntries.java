@@ -11,19 +11,17 @@ import org.jspecify.annotations.Nullable;
  * read twice. Threading: one owner.
  */
 public final class RecoveredEntries {
-    private long[] firstIndexes = new long[16];
-    private long[] terms = new long[16];
+    private long[] firstIndexes = new long[1];
+    private long[] terms = new long[1];
     private int runCount;
-    private long[] membershipIndexes = new long[4];
+    private long[] membershipIndexes = new long[1];
     private int membershipCount;
-    private long[] noOpIndexes = new long[4];
+    private long[] noOpIndexes = new long[1];
     private int noOpCount;
     private @Nullable CutTail cutTail;
 
-    RecoveredEntries() {}
-
-    /** Adds the next entry. */
-    void add(final long index, final long term, final int type) {
+    /** Adds a later entry. The caller may skip commands that have the term of the previous entry. */
+    public void add(final long index, final long term, final int type) {
         if (runCount == 0 || terms[runCount - 1] != term) {
             firstIndexes = withRoom(firstIndexes, runCount);
             terms = withRoom(terms, runCount);

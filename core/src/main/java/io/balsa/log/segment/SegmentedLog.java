@@ -6,6 +6,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.DurableLog;
+import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogUsage;
@@ -99,7 +100,13 @@ public final class SegmentedLog implements DurableLog {
      */
     public static SegmentedLog open(
             final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
-        return new SegmentedLog(directory, config, LogRecovery.recover(disk, directory, identity, config));
+        return open(disk, directory, identity, config, (index, term, type, buffer, offset, length) -> {});
+    }
+
+    /** Opens the log, and passes each entry to {@code entries} while it is verified. */
+    public static SegmentedLog open(
+            final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer entries) {
+        return new SegmentedLog(directory, config, LogRecovery.recover(disk, directory, identity, config, entries));
     }
 
     @Override
@@ -301,6 +308,20 @@ public final class SegmentedLog implements DurableLog {
     /** Returns whether the next file is missing because it could not be created. */
     boolean isSpareRefused() {
         return !allocator.isSpareMade(0) && !allocator.refusal().isEmpty();
+    }
+
+    /** Returns whether the log has neither failed nor been closed. */
+    public boolean isUsable() {
+        return !condition.hasFailed() && !condition.isClosed();
+    }
+
+    AppendBuffer tail() {
+        return tail;
+    }
+
+    /** Like {@link #lastIndex}, for any thread. A later {@link #force} covers this index. */
+    public long publishedIndex() {
+        return (long) LAST_INDEX.getAcquire(this);
     }
 
     LogRoom room() {

@@ -28,7 +28,8 @@ import java.nio.file.Path;
  */
 public record OriginMark(Origin origin, boolean isAwaited) {
     private static final String FILE = "origin";
-    private static final OriginMark NONE = new OriginMark(Origin.NONE, false);
+    /** No origin. */
+    public static final OriginMark NONE = new OriginMark(Origin.NONE, false);
 
     /** Returns the mark of a log that was restored from a backup and starts after {@code index}. The earlier origin is no longer valid. */
     public static OriginMark restoredAt(final long index) {

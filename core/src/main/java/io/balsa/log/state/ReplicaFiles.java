@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** Keeps the state of a replica in five small files: each {@link StateFile}, the {@link OriginMark} and the {@link PeerIndexFile}. */
-public final class ReplicaFiles implements ReplicaState, AutoCloseable {
+public final class ReplicaFiles implements ReplicaState, HardState, AutoCloseable {
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final Disk disk;
     private final Path directory;
@@ -54,11 +54,7 @@ public final class ReplicaFiles implements ReplicaState, AutoCloseable {
 
     @Override
     public void store(final long term, final int votedFor) {
-        if (term < term() || votedFor < 0 || (term == term() && votedFor() != 0 && votedFor != votedFor())) {
-            throw new IllegalArgumentException(
-                    "the term must not decrease, and a vote must not change within a term: term=" + term + ", votedFor="
-                            + votedFor + ", storedTerm=" + term() + ", storedVotedFor=" + votedFor());
-        }
+        requireLater(term, votedFor);
         hardState.store(term, votedFor);
     }
 

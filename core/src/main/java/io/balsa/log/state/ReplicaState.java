@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 /**
  * What a replica stores beside its log and its snapshots: term and vote, three marks, and the log indexes of its peers.
  *
- * <p>Threading: {@link #force} and the methods named {@code read...} and {@code write...} wait for the disk, so the duty cycle calls only
- * the others. A shared log instead makes each write durable with its next sync. Each value has one writing thread.
- * Errors: {@link StorageException}.
+ * <p>Threading: in {@link ReplicaFiles}, the methods named {@code read...} and {@code write...} wait for the disk, so the duty cycle calls
+ * only the others. Each value has one writing thread. In a shared log, the duty cycle calls all methods, and a write is durable after the
+ * next sync. Errors: {@link StorageException}.
  */
 public interface ReplicaState {
     /** Returns the newest stored term, at least 0. */
@@ -23,11 +23,14 @@ public interface ReplicaState {
     /** Stores term and vote in memory. The term must not decrease, and a vote cannot change within a term (paper, figure 2). */
     void store(long term, int votedFor);
 
-    /** Returns whether term and vote are durable. */
-    boolean isForced();
-
-    /** Makes term and vote durable, unless they already are. */
-    void force();
+    /** Checks the arguments of {@link #store}. */
+    default void requireLater(final long term, final int votedFor) {
+        if (term < term() || votedFor < 0 || (term == term() && votedFor() != 0 && votedFor != votedFor())) {
+            throw new IllegalArgumentException(
+                    "the term must not decrease, and a vote must not change within a term: term=" + term + ", votedFor="
+                            + votedFor + ", storedTerm=" + term() + ", storedVotedFor=" + votedFor());
+        }
+    }
 
     /** Returns the loss mark: the last index that the node may have acknowledged and lost, 0 for none. */
     long mustCatchUpTo();

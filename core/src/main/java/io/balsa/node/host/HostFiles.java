@@ -1,10 +1,15 @@
 package io.balsa.node.host;
 
+import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.HostDirectory;
+import io.balsa.log.directory.HostLayout;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.CutTail;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.log.shared.SharedLogConfig;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -39,6 +44,21 @@ public final class HostFiles {
             CloseHelper.quietClose(directory);
             throw e;
         }
+    }
+
+    /** Locks the directory of a host with many groups, and creates what is missing. It may have more loops from an earlier start. */
+    public static HostDirectory openHost(final Environment environment, final NodeConfig config, final int loopCount) {
+        final StorageIdentity identity = new StorageIdentity(config.clusterId(), config.nodeId(), environment.nextRandom());
+        return HostDirectory.open(
+                new HostLayout(environment.disk(), config.dataDirectory(), identity, config.isOn(NodeSetting.WITNESS), loopCount),
+                logConfig(config));
+    }
+
+    /** Recovers the shared log of a loop. */
+    public static SharedLog openLoop(
+            final Environment environment, final NodeConfig config, final HostDirectory directory, final int loop, final Runnable onSynced) {
+        final SharedLogConfig settings = new SharedLogConfig(logConfig(config), config.syncPolicy(), config.get(NodeSetting.SNAPSHOT_LOG_BYTES));
+        return reported(config, new SharedLog(directory.layout(), loop, settings, environment.clock(), onSynced));
     }
 
     private static <T extends LoopStorage> T reported(final NodeConfig config, final T storage) {

@@ -13,7 +13,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class DataDirectoryTest {
     void shouldKeepEverythingWhenReopened() {
         try (DataDirectory directory = open(disk, ROOT);
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             state.store(3, 1);
             state.force();
             append(log, 10, 3, 100);
@@ -45,7 +45,7 @@ class DataDirectoryTest {
 
         try (DataDirectory directory = DataDirectory.open(disk, ROOT, 7, 1, 0xdef, LogFixture.CONFIG);
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             assertThat(directory.identity())
                     .as("the incarnation does not change")
                     .isEqualTo(new StorageIdentity(7, 1, 0xabc));
@@ -86,7 +86,7 @@ class DataDirectoryTest {
     @Test
     void shouldNameBothIdsWhenItBelongsToAnotherClusterOrNode() {
         try (DataDirectory directory = open(disk, ROOT)) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             state.store(1, 0);
             state.force();
         }
@@ -103,7 +103,7 @@ class DataDirectoryTest {
     @EnumSource(Survival.class)
     void shouldTakeAnotherIdWhenTheNodeHasPromisedNothing(final Survival survival) throws IOException {
         try (DataDirectory directory = DataDirectory.open(disk, ROOT, 8, 2, 1, LogFixture.CONFIG, 1, 2, 3)) {
-            final ReplicaState peers = directory.state();
+            final ReplicaFiles peers = directory.state();
             peers.writePeer(3, 1, false);
         }
 
@@ -112,8 +112,8 @@ class DataDirectoryTest {
         final SimDisk afterCut = disk.afterPowerCut(survival, new Random(1));
         try (DataDirectory directory = open(afterCut, ROOT);
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState peers = directory.state();
-            final ReplicaState state = directory.state();
+            final ReplicaFiles peers = directory.state();
+            final ReplicaFiles state = directory.state();
             assertThat(directory.identity()).isEqualTo(new StorageIdentity(7, 1, 0xabc));
             assertThat(state.term()
                             + log.lastIndex()
@@ -275,7 +275,7 @@ class DataDirectoryTest {
     @Test
     void shouldKeepAMarkWhoseSyncFailedWhenThePowerIsCutLater() {
         try (DataDirectory directory = open(disk, ROOT)) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             disk.failForceOf("catch-up");
             assertThat(messageOf(() -> state.writeLoss(50))).contains("catch-up");
             disk.killProcess();
@@ -303,13 +303,13 @@ class DataDirectoryTest {
     void shouldSurviveAPowerCutWhenItsParentDirectoriesAreNew() {
         final Path deep = Path.of("/srv/balsa/data/node-1");
         try (DataDirectory directory = open(disk, deep)) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             state.store(3, 1);
             state.force();
         }
 
         try (DataDirectory directory = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), deep)) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             assertThat(state.term()).isEqualTo(3);
         }
     }
@@ -330,13 +330,13 @@ class DataDirectoryTest {
             }
             fresh.killProcess();
             try (DataDirectory directory = open(fresh, ROOT)) {
-                final ReplicaState state = directory.state();
+                final ReplicaFiles state = directory.state();
                 state.store(3, 1);
                 state.force();
             }
 
             try (DataDirectory directory = open(fresh.afterPowerCut(Survival.FORCED_ONLY, new Random(1)), ROOT)) {
-                final ReplicaState state = directory.state();
+                final ReplicaFiles state = directory.state();
                 assertThat(state.term()).as("killed at operation %d", operation).isEqualTo(3);
             }
         }
@@ -360,7 +360,7 @@ class DataDirectoryTest {
             final SimDisk found = fresh.afterPowerCut(survival, random);
             try (DataDirectory directory = open(found, ROOT);
                     SegmentedLog log = directory.openLog()) {
-                final ReplicaState state = directory.state();
+                final ReplicaFiles state = directory.state();
                 assertThat(state.term()).isZero();
                 assertThat(log.lastIndex()).isZero();
                 append(log, 3, 1, 10);

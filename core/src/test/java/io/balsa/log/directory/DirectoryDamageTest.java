@@ -7,7 +7,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -47,8 +47,8 @@ class DirectoryDamageTest {
     void makeDirectory() throws IOException {
         try (DataDirectory directory = open(whole());
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState peers = directory.state();
-            final ReplicaState hardState = directory.state();
+            final ReplicaFiles peers = directory.state();
+            final ReplicaFiles hardState = directory.state();
             hardState.store(3, 2);
             hardState.force();
             LogFixture.append(log, 25, 2, 1000);
@@ -103,8 +103,8 @@ class DirectoryDamageTest {
     private Content read(final Path path) {
         try (DataDirectory directory = open(path);
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState peers = directory.state();
-            final ReplicaState hardState = directory.state();
+            final ReplicaFiles peers = directory.state();
+            final ReplicaFiles hardState = directory.state();
             final SnapshotFile snapshot =
                     Objects.requireNonNull(snapshots(directory).latest());
             SnapshotCopy.verify(disk, snapshot.path(), bytes -> {});

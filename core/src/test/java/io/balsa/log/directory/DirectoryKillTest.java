@@ -7,7 +7,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -58,7 +58,7 @@ class DirectoryKillTest {
 
             try (DataDirectory directory = open(folder);
                     SegmentedLog log = directory.openLog()) {
-                final ReplicaState hardState = directory.state();
+                final ReplicaFiles hardState = directory.state();
                 assertThat(log.lastIndex()).as("round %d", round).isGreaterThanOrEqualTo(promised.lastIndex());
                 assertThat(LogFixture.read(log)).hasSize((int) (log.lastIndex() - log.baseIndex()));
                 final LogInspection inspection = LogInspector.inspect(new FileDisk(), folder);
@@ -132,7 +132,7 @@ class DirectoryKillTest {
         final PrintStream output = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         try (DataDirectory directory = open(Path.of(arguments[0]));
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState hardState = directory.state();
+            final ReplicaFiles hardState = directory.state();
             final SnapshotStore snapshots = snapshots(directory);
             final SnapshotFile found = snapshots.latest();
             long snapshotIndex = found == null ? 0 : found.head().index();

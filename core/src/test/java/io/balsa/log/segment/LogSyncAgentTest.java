@@ -10,7 +10,7 @@ import io.balsa.log.DurableLog;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.DataDirectory;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -30,7 +30,7 @@ class LogSyncAgentTest {
     private final SimDisk disk = new SimDisk();
     private final AtomicInteger wakeups = new AtomicInteger();
     private DataDirectory directory;
-    private ReplicaState hardState;
+    private ReplicaFiles hardState;
     private SegmentedLog log;
 
     @BeforeEach

@@ -12,7 +12,7 @@ import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.segment.LogFixture.Entry;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -168,7 +168,7 @@ class QueuedLogTest {
     private static final class Run {
         private final SimDisk disk = new SimDisk();
         private final DataDirectory directory = open(disk);
-        private final ReplicaState state = directory.state();
+        private final ReplicaFiles state = directory.state();
         private final SegmentedLog files = directory.openLog();
 
         /** The position of a view is its sequence number, and the term of its new entries. */

@@ -219,7 +219,7 @@ class StateFileTest {
     @Test
     void shouldRejectALowerTermOrAnotherVote() {
         try (DataDirectory directory = DataDirectory.open(disk, Path.of("/other"), 7, 1, 1, LogFixture.CONFIG)) {
-            final ReplicaState state = directory.state();
+            final ReplicaFiles state = directory.state();
             state.store(5, 3);
 
             assertThatThrownBy(() -> state.store(4, 0)).isInstanceOf(IllegalArgumentException.class);

@@ -19,7 +19,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.ReplicaState;
+import io.balsa.log.state.ReplicaFiles;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
@@ -70,7 +70,7 @@ class LogProgramTest {
         data = folder.resolve("node-1").resolve("data");
         try (DataDirectory directory = DataDirectory.open(disk, data, 77, 1, 0xabc, SIZES);
                 SegmentedLog log = directory.openLog()) {
-            final ReplicaState hardState = directory.state();
+            final ReplicaFiles hardState = directory.state();
             hardState.store(3, 2);
             hardState.force();
             final SnapshotStore snapshots = SnapshotStore.open(
@@ -327,7 +327,7 @@ class LogProgramTest {
         final Path peers = data.resolve("peers");
         final Path others = data.resolveSibling("others");
         try (DataDirectory directory = DataDirectory.open(disk, others, 7, 2, 1, SIZES)) {
-            final ReplicaState file = directory.state();
+            final ReplicaFiles file = directory.state();
             file.writePeer(3, 10, false);
         }
         Files.copy(others.resolve("peers"), peers, StandardCopyOption.REPLACE_EXISTING);

@@ -1,0 +1,247 @@
+package io.balsa.log.shared;
+
+import io.balsa.log.segment.QueuedLog;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Frees the older half of a shared log, in bounded steps. A <em>round</em> frees the segments before a position, the <em>horizon</em>:
+ *
+ * <ol>
+ *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact.
+ *   <li>The round waits for these groups, but only for a limited time and growth of the log.
+ *   <li>All states and entries that remain before the horizon are copied to the end of the log.
+ *   <li>When the copies are durable, the segments leave the log.
+ * </ol>
+ *
+ * <p>Threading: the duty cycle.
+ */
+final class Collector {
+    private enum Phase {
+        IDLE,
+        ASK,
+        WAIT,
+        COPY,
+        SYNC
+    }
+
+    /** The log may be this many times as long as the data that it must keep. So copies are a small part of all writes. */
+    private static final int SLACK = 4;
+    /** Groups that are too small for a snapshot hold together at most this part of the budget. */
+    private static final int SMALL_PART = 8;
+
+    private static final int SMALL_GROUP_BYTES = 1 << 20;
+    private static final int STEP_GROUPS = 256;
+    private static final int STEP_BYTES = 256 << 10;
+    /** A look at an address counts as much as a copy of this many bytes. */
+    private static final int LOOK_BYTES = 16;
+
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final LogParts parts;
+    private final QueuedLog log;
+    private final RecordWriter writer;
+    private final List<StoredGroup> groups;
+    private final SharedLogConfig config;
+    private final LongSupplier freeBytes;
+    private final Queue<StoredGroup> asked = new ArrayDeque<>();
+
+    private Phase phase = Phase.IDLE;
+    private long fileBytes;
+    private long budgetBytes;
+    private long horizon;
+    private long startNs;
+    private boolean wasFull;
+    private int nextGroup;
+    private long nextIndex;
+    /** The written bytes of the log at the end of the last step. */
+    private long writtenBytes;
+
+    private long stepTicket;
+    private long leftBytes;
+    private long copiedBytes;
+    private long liveBytesAfterRound;
+
+    /** @param groups all groups and tombstones; the list never shrinks */
+    Collector(final LogParts parts, final List<StoredGroup> groups, final SharedLogConfig config, final LongSupplier freeBytes) {
+        this.parts = parts;
+        this.groups = groups;
+        this.config = config;
+        this.freeBytes = freeBytes;
+        log = parts.log();
+        writer = parts.writer();
+    }
+
+    void tick(final long nowNs) {
+        final boolean isFull = !writer.whyNoRoom().isEmpty();
+        if (phase == Phase.IDLE) {
+            measure();
+            if (isFull ? !wasFull || nowNs - startNs > FULL_WAIT_NS : isDue()) {
+                // On a full disk, free only the first segment, which needs the fewest copies.
+                horizon = log.firstIndexWithin(isFull ? fileBytes - 1 : fileBytes / 2, log.lastIndex());
+                startNs = nowNs;
+                wasFull = isFull;
+                enter(horizon > log.firstIndex() ? Phase.ASK : Phase.IDLE);
+            }
+        } else if (phase == Phase.WAIT) {
+            while (!asked.isEmpty() && !hasOldStart(asked.element())) {
+                asked.remove();
+            }
+            if (asked.isEmpty()
+                    || nowNs - startNs > (isFull ? FULL_WAIT_NS : WAIT_NS)
+                    || writer.writtenBytes() - writtenBytes > budgetBytes / 2) {
+                asked.clear();
+                copiedBytes = 0;
+                enter(Phase.COPY);
+            }
+        }
+    }
+
+    private void measure() {
+        final long bytes = log.bytesUntil(Long.MAX_VALUE);
+        if (bytes != fileBytes) {
+            fileBytes = bytes;
+            // Leave most of a small disk to the snapshots.
+            final long affordable = Math.min(config.budgetBytes(), bytes / SLACK + freeBytes.getAsLong() / SLACK);
+            budgetBytes = Math.max(affordable, 2L * config.log().segmentBytes());
+        }
+    }
+
+    private boolean isDue() {
+        final long liveBytes = writer.liveBytes();
+        final boolean wouldCopyAgain = fileBytes <= SLACK * copiedBytes && liveBytes >= liveBytesAfterRound / 2;
+        final long worthwhileBytes = SLACK * Math.max(liveBytes, config.log().segmentBytes());
+        return !wouldCopyAgain && fileBytes > Math.min(budgetBytes, worthwhileBytes);
+    }
+
+    private void enter(final Phase next) {
+        phase = next;
+        nextGroup = 0;
+        nextIndex = 0;
+        writtenBytes = writer.writtenBytes();
+    }
+
+    /** A step waits for the sync of the previous one, so that no commit waits for many copies. */
+    boolean isPending() {
+        return phase == Phase.ASK || (phase == Phase.COPY && parts.syncs().isDone(stepTicket));
+    }
+
+    /** Does one step. No run may be open. */
+    int doWork() {
+        if (!isPending()) {
+            return 0;
+        }
+        if (phase == Phase.ASK) {
+            ask();
+        } else {
+            copy();
+        }
+        return 1;
+    }
+
+    private void ask() {
+        final long smallBytes = wasFull ? 0 : Math.min(SMALL_GROUP_BYTES, budgetBytes / SMALL_PART / groups.size());
+        for (int i = 0; i < STEP_GROUPS && nextGroup < groups.size(); i++) {
+            final StoredGroup group = groups.get(nextGroup++);
+            if (group.bytes > smallBytes && hasOldStart(group)) {
+                group.unwantedIndex = lastOldIndex(group);
+                parts.syncs().request(group);
+                asked.add(group);
+            }
+        }
+        if (nextGroup == groups.size()) {
+            enter(Phase.WAIT);
+        }
+    }
+
+    private boolean hasOldStart(final StoredGroup group) {
+        writer.endRunOf(group);
+        return group.lastIndex > group.baseIndex && isOld(group, group.baseIndex + 1);
+    }
+
+    /** The search may miss old entries after copied ones. These are then copied, too. */
+    private long lastOldIndex(final StoredGroup group) {
+        long low = group.baseIndex + 1;
+        long high = group.lastIndex;
+        while (low < high) {
+            final long middle = (low + high + 1) >>> 1;
+            if (isOld(group, middle)) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private boolean isOld(final StoredGroup group, final long index) {
+        return EntryAddresses.positionOf(group.addresses.get(index), log.lastIndex()) < horizon;
+    }
+
+    private void copy() {
+        final long beforeBytes = writer.writtenBytes();
+        // Keep pace with the new entries.
+        leftBytes = Math.min(STEP_BYTES + beforeBytes - writtenBytes, config.log().bufferBytes());
+        while (nextGroup < groups.size() && tryCopy(groups.get(nextGroup))) {
+            nextGroup++;
+            nextIndex = 0;
+        }
+        writer.flush();
+        writtenBytes = writer.writtenBytes();
+        copiedBytes += writtenBytes - beforeBytes;
+        if (nextGroup == groups.size()) {
+            phase = Phase.SYNC;
+            writer.whenDurable(this::free);
+        } else {
+            stepTicket = parts.syncs().request();
+        }
+    }
+
+    /** Returns whether nothing of the group is left before the horizon. */
+    private boolean tryCopy(final StoredGroup group) {
+        final EntryReader reader = parts.ranges();
+        for (nextIndex = Math.max(nextIndex, group.baseIndex + 1); nextIndex <= group.lastIndex; nextIndex++) {
+            if (leftBytes <= 0) {
+                return false;
+            }
+            leftBytes -= LOOK_BYTES;
+            if (isOld(group, nextIndex)) {
+                reader.read(group, nextIndex, 1, 1);
+                if (!hasRoom(writer.roomForCopy(reader.length()))) {
+                    return false;
+                }
+                writer.copy(group, reader.frames(), 0, reader.length());
+                leftBytes -= reader.length();
+            }
+        }
+        writer.endRunOf(group);
+        if (group.statePosition < horizon) {
+            if (leftBytes <= 0 || !hasRoom(Records.STATE_BYTES)) {
+                return false;
+            }
+            writer.writeState(group);
+            leftBytes -= Records.STATE_BYTES;
+        }
+        return true;
+    }
+
+    /** Ends the round if the disk is full. The next round need not repeat the copies. */
+    private boolean hasRoom(final int bytes) {
+        if (log.isFull(bytes)) {
+            phase = Phase.IDLE;
+            return false;
+        }
+        return log.canTake(bytes);
+    }
+
+    private void free() {
+        parts.source().release();
+        log.compactPrefix(horizon);
+        liveBytesAfterRound = writer.liveBytes();
+        phase = Phase.IDLE;
+    }
+}

@@ -1,0 +1,92 @@
+package io.balsa.log.shared;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.FrameChecksum;
+import io.balsa.disk.StorageException;
+import io.balsa.log.LogRange;
+import io.balsa.log.segment.EntryBytes;
+import io.balsa.log.segment.QueuedLog;
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Copies consecutive entries of a group out of their records, and restores their seals. Entries from a file are verified.
+ *
+ * <p>Threading: the duty cycle. Ownership: {@link #frames} is borrowed until the next {@link #read}.
+ */
+final class EntryReader {
+    private static final int LEAST_BYTES = 4096;
+
+    private final QueuedLog log;
+    private final EntryBytes source;
+    private final FrameChecksum checksum = new FrameChecksum();
+    private ByteBuffer bytes = ByteBuffer.allocateDirect(LEAST_BYTES);
+    private UnsafeBuffer frames = new UnsafeBuffer(bytes);
+    private int length;
+    private long readCount;
+
+    EntryReader(final QueuedLog log, final EntryBytes source) {
+        this.log = log;
+        this.source = source;
+    }
+
+    /** Reads at least one entry, and returns their number. The entries must have their addresses. */
+    int read(final StoredGroup group, final long fromIndex, final long maxEntries, final int maxBytes) {
+        readCount++;
+        length = 0;
+        int count = 0;
+        while (count < maxEntries && tryAdd(group, fromIndex + count, maxBytes)) {
+            count++;
+        }
+        return count;
+    }
+
+    private boolean tryAdd(final StoredGroup group, final long index, final int maxBytes) {
+        final long address = group.addresses.get(index);
+        final long position = EntryAddresses.positionOf(address, log.lastIndex());
+        final int at = source.find(position, EntryAddresses.placeOf(address));
+        final DirectBuffer record = source.buffer();
+        if (EntryFrame.wholeLength(record, at, record.capacity() - at) == EntryFrame.INVALID
+                || EntryFrame.index(record, at) != index) {
+            throw damage(group, index, at);
+        }
+        final int frameBytes = Records.frameBytes(record, at);
+        final int end = length + frameBytes;
+        if (length > 0 && end > maxBytes) {
+            return false;
+        }
+        if (end > frames.capacity()) {
+            bytes = ByteBuffer.allocateDirect(Math.max(end, 2 * length)).put(0, bytes.clear(), 0, length);
+            frames = new UnsafeBuffer(bytes);
+        }
+        frames.putBytes(length, record, at, frameBytes);
+        Records.salt(frames, end, position);
+        if (source.isInFile() && !EntryFrame.areSealed(frames, length, frameBytes, checksum)) {
+            throw damage(group, index, at);
+        }
+        length = end;
+        return true;
+    }
+
+    private StorageException damage(final StoredGroup group, final long index, final int offset) {
+        return source.damage(offset, "entry " + index + " of group " + group.id);
+    }
+
+    DirectBuffer frames() {
+        return frames;
+    }
+
+    int length() {
+        return length;
+    }
+
+    /** Returns the number of reads. While it is unchanged, so are the frames. */
+    long readCount() {
+        return readCount;
+    }
+
+    void lend(final LogRange range, final int entryCount) {
+        range.wrap(frames, bytes, 0, length, entryCount);
+    }
+}

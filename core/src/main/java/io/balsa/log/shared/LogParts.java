@@ -1,0 +1,12 @@
+package io.balsa.log.shared;
+
+import io.balsa.log.segment.EntryBytes;
+import io.balsa.log.segment.QueuedLog;
+
+/**
+ * The parts of a shared log that all its groups use.
+ *
+ * @param ranges reads for messages and copies
+ * @param entries reads for cursors
+ */
+record LogParts(QueuedLog log, SyncQueue syncs, RecordWriter writer, EntryBytes source, EntryReader ranges, EntryReader entries) {}

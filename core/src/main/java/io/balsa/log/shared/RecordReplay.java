@@ -1,0 +1,102 @@
+package io.balsa.log.shared;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.disk.StorageException;
+import io.balsa.log.EntryConsumer;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/** Rebuilds the groups from consecutive records, in one pass. Threading: one owner. */
+final class RecordReplay implements EntryConsumer {
+    private record Head(long term, int type) {}
+
+    /** A group, and the entries that its {@link RecoveredEntries} may need. They are sorted here, because copies come in any order. */
+    private static final class Found {
+        private final StoredGroup group;
+        private final NavigableMap<Long, Head> heads = new TreeMap<>();
+        private long previousIndex;
+        private long previousTerm;
+        private long seenBytes;
+        private long seenCount;
+
+        Found(final StoredGroup group) {
+            this.group = group;
+        }
+    }
+
+    private final Int2ObjectHashMap<Found> groups = new Int2ObjectHashMap<>();
+    private final Records records = new Records();
+    private final PagePool pool;
+
+    RecordReplay(final PagePool pool) {
+        this.pool = pool;
+    }
+
+    @Override
+    public void onEntry(
+            final long position, final long term, final int type, final DirectBuffer buffer, final int frameOffset, final int payloadLength) {
+        final int payload = frameOffset + EntryFrame.HEADER_LENGTH;
+        final int groupId = buffer.getInt(payload, EntryFrame.BYTE_ORDER);
+        Found found = groups.get(groupId);
+        if (found == null) {
+            found = new Found(new StoredGroup(groupId, pool));
+            groups.put(groupId, found);
+        }
+        if (type == Records.STATE) {
+            records.decode(buffer, payload, found.group);
+            onState(found, position);
+        } else if (type == Records.RUN) {
+            for (int at = payload + Records.CONTENT_OFFSET; at < payload + payloadLength; at += Records.frameBytes(buffer, at)) {
+                onFrame(found, position, buffer, at);
+            }
+        } else {
+            throw new StorageException("unknown record in a shared log: position=" + position + ", type=" + type
+                    + "; use the version of Balsa that wrote this directory");
+        }
+    }
+
+    private static void onState(final Found found, final long position) {
+        final StoredGroup group = found.group;
+        group.statePosition = position;
+        found.heads.tailMap(group.lastIndex == group.baseIndex ? 0 : group.lastIndex, false).clear();
+        if (found.heads.isEmpty() || found.previousIndex > group.lastIndex) {
+            found.previousTerm = 0;
+        }
+    }
+
+    private static void onFrame(final Found found, final long position, final DirectBuffer buffer, final int at) {
+        final long index = EntryFrame.index(buffer, at);
+        final long term = EntryFrame.term(buffer, at);
+        final int type = EntryFrame.type(buffer, at);
+        if (index != found.previousIndex + 1 || term != found.previousTerm || type == EntryType.NO_OP || type == EntryType.MEMBERSHIP) {
+            found.heads.put(index, new Head(term, type));
+        }
+        found.previousIndex = index;
+        found.previousTerm = term;
+        found.seenBytes += Records.frameBytes(buffer, at);
+        found.seenCount++;
+        found.group.addresses.put(index, position, at);
+        found.group.lastIndex = Math.max(found.group.lastIndex, index);
+    }
+
+    /** Returns the groups by id. If records are lost, a group may lack its state or some entries. */
+    NavigableMap<Integer, StoredGroup> finish() {
+        final NavigableMap<Integer, StoredGroup> all = new TreeMap<>();
+        for (final Found found : groups.values()) {
+            final StoredGroup group = found.group;
+            group.bytes = found.seenBytes / Math.max(1, found.seenCount) * (group.lastIndex - group.baseIndex);
+            final long firstIndex = group.baseIndex + 1;
+            final Map.Entry<Long, Head> before = found.heads.floorEntry(firstIndex);
+            if (before != null && before.getKey() < firstIndex) {
+                group.recovered.add(firstIndex, before.getValue().term(), EntryType.COMMAND);
+            }
+            found.heads.tailMap(firstIndex).forEach((index, head) -> group.recovered.add(index, head.term(), head.type()));
+            all.put(group.id, group);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,232 @@
+package io.balsa.log.shared;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.FrameChecksum;
+import io.balsa.log.segment.EntryBytes;
+import io.balsa.log.segment.QueuedLog;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the changes of all groups into records. Consecutive entries of one group collect in an open run. A changed state is written
+ * before the group's next entry, or at the end of the cycle.
+ *
+ * <p>Threading: the duty cycle.
+ */
+final class RecordWriter {
+    private static final int MOST_RUN_BYTES = 64 << 10;
+    /** A run, and the reserve for copies, take at most this part of a segment. */
+    private static final int SEGMENT_PART = 16;
+    /** An address holds only 32 bits of a position. */
+    private static final long MOST_RECORDS = Integer.MAX_VALUE;
+
+    private final QueuedLog log;
+    private final EntryBytes places;
+    private final SyncQueue syncs;
+    private final ForcedRecords forced;
+    private final Records records = new Records();
+    private final FrameChecksum checksum = new FrameChecksum();
+    private final ExpandableArrayBuffer state = new ExpandableArrayBuffer(Records.STATE_BYTES);
+    private final Queue<StoredGroup> changed = new ArrayDeque<>();
+    private final Queue<StoredGroup> withNewPeerIndex = new ArrayDeque<>();
+    private final int mostRunBytes;
+    private final int copyReserveBytes;
+    private final UnsafeBuffer run;
+    private @Nullable StoredGroup runGroup;
+    private int runLength;
+    private int voteReserveBytes;
+    private long writtenBytes;
+    private long entryBytes;
+
+    RecordWriter(final QueuedLog log, final SyncQueue syncs, final ForcedRecords forced, final int segmentBytes) {
+        this.log = log;
+        this.syncs = syncs;
+        this.forced = forced;
+        places = new EntryBytes(log);
+        copyReserveBytes = segmentBytes / SEGMENT_PART;
+        mostRunBytes = Math.min(MOST_RUN_BYTES, copyReserveBytes);
+        run = new UnsafeBuffer(new byte[mostRunBytes]);
+    }
+
+    void append(
+            final StoredGroup group, final long term, final int type, final DirectBuffer payload, final int offset, final int length) {
+        final int at = claim(group, EntryFrame.alignedLength(length));
+        EntryFrame.putHeader(run, at, length, term, group.lastIndex + 1, type);
+        run.putBytes(at + EntryFrame.HEADER_LENGTH, payload, offset, length);
+        EntryFrame.seal(run, at, checksum);
+        count(group, EntryFrame.alignedLength(length));
+    }
+
+    void appendFrame(final StoredGroup group, final DirectBuffer frame, final int offset, final int length) {
+        copy(group, frame, offset, length);
+        count(group, length);
+    }
+
+    /** Writes an entry without changing the end of the group's log. */
+    void copy(final StoredGroup group, final DirectBuffer frame, final int offset, final int length) {
+        run.putBytes(claim(group, length), frame, offset, length);
+    }
+
+    private void count(final StoredGroup group, final int length) {
+        group.lastIndex++;
+        group.bytes += length;
+        entryBytes += length;
+    }
+
+    private int claim(final StoredGroup group, final int length) {
+        // Recovery must see a cut before the entries that replace the removed ones.
+        writeIfChanged(group);
+        if (group != runGroup || runLength + length > mostRunBytes) {
+            endRun();
+            if (Records.CONTENT_OFFSET + length > run.capacity()) {
+                run.wrap(new byte[Records.CONTENT_OFFSET + length]);
+            }
+            run.putInt(0, group.id, EntryFrame.BYTE_ORDER);
+            runGroup = group;
+            runLength = Records.CONTENT_OFFSET;
+        }
+        runLength += length;
+        return runLength - length;
+    }
+
+    /** Gives all entries of a group their addresses. */
+    void endRunOf(final StoredGroup group) {
+        if (group == runGroup) {
+            endRun();
+        }
+    }
+
+    private void endRun() {
+        final StoredGroup group = runGroup;
+        if (group == null) {
+            return;
+        }
+        final int length = runLength;
+        runGroup = null;
+        runLength = 0;
+        final long position = log.lastIndex() + 1;
+        for (int at = Records.CONTENT_OFFSET; at < length; at += Records.frameBytes(run, at)) {
+            Records.salt(run, at + Records.frameBytes(run, at), position);
+        }
+        write(Records.RUN, run, length);
+        for (int at = Records.CONTENT_OFFSET; at < length; at += Records.frameBytes(run, at)) {
+            group.addresses.put(EntryFrame.index(run, at), position, places.placeInLast(length, at));
+        }
+    }
+
+    /** Sets both ends of a group's log: for a cut, a compaction, a reset or a removal. */
+    void keep(final StoredGroup group, final long baseIndex, final long baseTerm, final long lastIndex) {
+        endRunOf(group);
+        entryBytes -= group.bytes;
+        group.keep(baseIndex, baseTerm, lastIndex);
+        entryBytes += group.bytes;
+        onChanged(group);
+    }
+
+    /** Requests a durable write of a group's state. */
+    void onChanged(final StoredGroup group) {
+        group.requirePresent();
+        group.changeTicket = syncs.request(group);
+        if (!group.isChanged) {
+            group.isChanged = true;
+            changed.add(group);
+        }
+    }
+
+    /** Notes a change that may wait for {@link #writePeerIndexes}. */
+    void onPeerIndex(final StoredGroup group) {
+        if (!group.hasNewPeerIndex) {
+            group.hasNewPeerIndex = true;
+            withNewPeerIndex.add(group);
+        }
+    }
+
+    /** Writes the states of groups with new peer indexes, and returns whether none is left. */
+    boolean writePeerIndexes(final int mostGroups) {
+        for (int i = 0; i < mostGroups && !withNewPeerIndex.isEmpty() && canTake(Records.STATE_BYTES); i++) {
+            final StoredGroup group = withNewPeerIndex.remove();
+            group.hasNewPeerIndex = false;
+            if (!group.isRemoved) {
+                writeState(group);
+                syncs.request();
+            }
+        }
+        return withNewPeerIndex.isEmpty();
+    }
+
+    private void writeIfChanged(final StoredGroup group) {
+        if (group.isChanged) {
+            group.isChanged = false;
+            writeState(group);
+            forced.need(log.lastIndex());
+        }
+    }
+
+    void writeState(final StoredGroup group) {
+        endRun();
+        write(Records.STATE, state, records.encode(group, state));
+        group.statePosition = log.lastIndex();
+    }
+
+    private void write(final int type, final DirectBuffer payload, final int length) {
+        log.append(log.lastIndex() + 1, Records.TERM, type, payload, 0, length);
+        writtenBytes += EntryFrame.alignedLength(length);
+    }
+
+    /** Appends the records for all changes so far. */
+    void flush() {
+        endRun();
+        while (!changed.isEmpty()) {
+            writeIfChanged(changed.remove());
+        }
+    }
+
+    /** Runs a task when all changes so far are durable, with every sync policy. */
+    void whenDurable(final Runnable task) {
+        flush();
+        forced.need(log.lastIndex());
+        syncs.afterSync(task);
+    }
+
+    /** Counts a recovered or new group. The reserve grows in few steps, because a step may lengthen the next segment. */
+    void onGroup(final StoredGroup group, final int groupCount) {
+        entryBytes += group.bytes;
+        voteReserveBytes = 2 * Integer.highestOneBit(groupCount) * Records.STATE_BYTES;
+    }
+
+    /** Returns the room that a copy needs. It must leave room for votes. */
+    int roomForCopy(final int bytes) {
+        return bytes + runLength + voteReserveBytes;
+    }
+
+    /** Returns whether new entries leave room for votes, and for the copies that free an old segment. */
+    boolean canTake(final int bytes) {
+        return !hasTooManyRecords() && log.canTake(roomForCopy(bytes) + copyReserveBytes);
+    }
+
+    boolean isBusy(final int bytes) {
+        return log.isBusy(roomForCopy(bytes) + copyReserveBytes);
+    }
+
+    String whyNoRoom() {
+        return hasTooManyRecords() ? "the shared log has 2^31 records; lower snapshot.log.bytes" : log.whyNoRoom();
+    }
+
+    private boolean hasTooManyRecords() {
+        return log.lastIndex() - log.firstIndex() >= MOST_RECORDS;
+    }
+
+    /** Returns the length of all records since the start. */
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    /** Returns about how many bytes of the log are still needed. */
+    long liveBytes() {
+        return entryBytes + voteReserveBytes;
+    }
+}

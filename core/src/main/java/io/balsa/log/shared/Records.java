@@ -1,0 +1,93 @@
+package io.balsa.log.shared;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.sbe.storage.GroupStateDecoder;
+import io.balsa.codec.sbe.storage.GroupStateEncoder;
+import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
+import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
+import io.balsa.log.state.Origin;
+import io.balsa.log.state.OriginMark;
+import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/** The layout of the records in a shared log, as drawn in the description of this package. Threading: one owner. */
+final class Records {
+    /** The types of records. They differ from the types of entries. */
+    static final int RUN = 101;
+
+    static final int STATE = 102;
+    /** The term in the frame of each record. */
+    static final long TERM = 1;
+    /** Offset in a record's payload of the content after the group id. */
+    static final int CONTENT_OFFSET = Integer.BYTES;
+
+    static final int MAX_ENTRY_PAYLOAD = EntryFrame.longestPayload(EntryFrame.MAX_PAYLOAD_LENGTH - CONTENT_OFFSET);
+    /** A little more than the length of a state record with five members. */
+    static final int STATE_BYTES = 256;
+
+    private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
+    private final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
+    private final GroupStateEncoder encoder = new GroupStateEncoder();
+    private final GroupStateDecoder decoder = new GroupStateDecoder();
+
+    static int frameBytes(final DirectBuffer buffer, final int offset) {
+        return EntryFrame.align(EntryFrame.length(buffer, offset));
+    }
+
+    /** Mixes the position of a record into the seal of the entry that ends at {@code endOffset}. A second call restores the seal. */
+    static void salt(final MutableDirectBuffer buffer, final int endOffset, final long position) {
+        final int at = endOffset - Integer.BYTES;
+        buffer.putInt(at, buffer.getInt(at, EntryFrame.BYTE_ORDER) ^ (int) position, EntryFrame.BYTE_ORDER);
+    }
+
+    /** Writes the payload of a state record, and returns its length. */
+    int encode(final StoredGroup group, final MutableDirectBuffer payload) {
+        payload.putInt(0, group.id, EntryFrame.BYTE_ORDER);
+        final Origin origin = group.origin.origin();
+        encoder.wrapAndApplyHeader(payload, CONTENT_OFFSET, headerEncoder)
+                .term(group.term)
+                .baseIndex(group.baseIndex)
+                .baseTerm(group.baseTerm)
+                .lastIndex(group.lastIndex)
+                .lostIndex(group.lostIndex)
+                .membershipIndex(group.membershipIndex)
+                .membershipTerm(group.membershipTerm)
+                .origin(origin.number())
+                .originIndex(origin.index())
+                .originTerm(origin.term())
+                .votedFor(group.votedFor)
+                .originAwaited(group.origin.isAwaited() ? 1 : 0)
+                .removed(group.isRemoved ? 1 : 0);
+        final GroupStateEncoder.FirstMembersEncoder members = encoder.firstMembersCount(group.firstMembers.length);
+        for (final int memberId : group.firstMembers) {
+            members.next().memberId(memberId);
+        }
+        final GroupStateEncoder.PeersEncoder peers = encoder.peersCount(group.peers.length / 2);
+        for (int i = 0; i < group.peers.length; i += 2) {
+            peers.next().peerId((int) group.peers[i]).heldIndex(group.peers[i + 1]);
+        }
+        return encoder.limit();
+    }
+
+    /** Applies a state record to its group. */
+    void decode(final DirectBuffer buffer, final int payloadOffset, final StoredGroup group) {
+        decoder.wrapAndApplyHeader(buffer, payloadOffset + CONTENT_OFFSET, headerDecoder);
+        group.keep(decoder.baseIndex(), decoder.baseTerm(), decoder.lastIndex());
+        group.term = decoder.term();
+        group.votedFor = decoder.votedFor();
+        group.lostIndex = decoder.lostIndex();
+        group.membershipIndex = decoder.membershipIndex();
+        group.membershipTerm = decoder.membershipTerm();
+        group.origin = new OriginMark(
+                new Origin(decoder.origin(), decoder.originIndex(), decoder.originTerm()), decoder.originAwaited() != 0);
+        group.isRemoved = decoder.removed() != 0;
+        final GroupStateDecoder.FirstMembersDecoder members = decoder.firstMembers();
+        group.firstMembers = new int[members.count()];
+        Arrays.setAll(group.firstMembers, i -> members.next().memberId());
+        group.peers = StoredGroup.NO_PEERS;
+        for (final GroupStateDecoder.PeersDecoder peer : decoder.peers()) {
+            group.setPeer(peer.peerId(), peer.heldIndex());
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package io.balsa.log.shared;
+
+import io.balsa.disk.Damage;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.ReplicaLog;
+import io.balsa.log.directory.HostLayout;
+import io.balsa.log.directory.LoopStorage;
+import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.format.LogManifest;
+import io.balsa.log.segment.EntryBytes;
+import io.balsa.log.segment.LogSyncAgent;
+import io.balsa.log.segment.QueuedLog;
+import io.balsa.log.segment.RecoveredEntries;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.ReplicaState;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The storage of all groups of a loop in one log. The description of this package explains the records.
+ *
+ * <p>Threading: the thread that starts the host, then the duty cycle. Tasks run inside {@link #poll}.
+ */
+public final class SharedLog implements LoopStorage {
+    private static final long PEER_INDEXES_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int PEER_INDEXES_PER_TICK = 64;
+
+    private final HostLayout layout;
+    private final PagePool pool = new PagePool();
+    private final List<StoredGroup> groups = new ArrayList<>();
+    /** The number of each group in {@link #groups}. */
+    private final Int2IntHashMap numbers = new Int2IntHashMap(-1);
+
+    private final Set<Integer> beingRemoved = new TreeSet<>();
+    private final SegmentedLog files;
+    private final LogSyncAgent sync;
+    private final LogParts parts;
+    private final RecordWriter writer;
+    private final SyncQueue syncs;
+    private final Collector collector;
+    private final FolderCleaner cleaner;
+    private long peerIndexesNs;
+
+    /**
+     * Recovers the log of a loop in a locked directory.
+     *
+     * @param onSynced runs on another thread when {@link #poll} has work to do
+     * @throws StorageException if the log is damaged
+     */
+    public SharedLog(final HostLayout layout, final int loop, final SharedLogConfig config, final NanoClock clock, final Runnable onSynced) {
+        this(layout, loop, layout.logOf(loop), config, clock, onSynced);
+    }
+
+    SharedLog(final HostLayout layout, final int loop, final Path directory, final SharedLogConfig config, final NanoClock clock, final Runnable onSynced) {
+        this.layout = layout;
+        final RecordReplay replay = new RecordReplay(pool);
+        files = SegmentedLog.open(layout.disk(), directory, layout.identityOf(loop), config.log(), replay);
+        try {
+            final ForcedRecords forced = new ForcedRecords(files, config.policy());
+            sync = new LogSyncAgent(files, forced, config.policy(), clock, onSynced);
+            final QueuedLog log = new QueuedLog(files, sync);
+            syncs = new SyncQueue(log, sync);
+            writer = new RecordWriter(log, syncs, forced, config.log().segmentBytes());
+            final EntryBytes source = new EntryBytes(log);
+            parts = new LogParts(log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
+            collector = new Collector(parts, groups, config, layout.disk().freeBytes(directory));
+            cleaner = new FolderCleaner(layout, onSynced);
+            peerIndexesNs = clock.nanoTime();
+            for (final StoredGroup group : replay.finish().values()) {
+                if (!group.isWhole()) {
+                    throw Damage.at(directory.resolve(LogManifest.FILE_NAME), 0, "all records of group " + group.id, "only some");
+                }
+                add(group);
+            }
+            cleaner.delete(idsOf(true));
+        } catch (final RuntimeException | Error e) {
+            CloseHelper.quietClose(files);
+            throw e;
+        }
+    }
+
+    private void add(final StoredGroup group) {
+        if (numbers.containsKey(group.id)) {
+            groups.set(numbers.get(group.id), group);
+        } else {
+            numbers.put(group.id, groups.size());
+            groups.add(group);
+        }
+        writer.onGroup(group, groups.size());
+    }
+
+    private StoredGroup get(final int groupId) {
+        if (!numbers.containsKey(groupId)) {
+            throw new IllegalArgumentException("unknown group: group=" + groupId);
+        }
+        return groups.get(numbers.get(groupId));
+    }
+
+    /** Returns whether the group is one of the {@link #groupIds}. */
+    public boolean contains(final int groupId) {
+        return numbers.containsKey(groupId) && !get(groupId).isRemoved;
+    }
+
+    /** Returns whether the group has a tombstone. */
+    public boolean isRemoved(final int groupId) {
+        return numbers.containsKey(groupId) && get(groupId).isRemoved;
+    }
+
+    @Override
+    public int[] groupIds() {
+        return idsOf(false);
+    }
+
+    /** Returns the groups that have a tombstone, in ascending order. */
+    public int[] removedIds() {
+        return idsOf(true);
+    }
+
+    private int[] idsOf(final boolean isRemoved) {
+        return groups.stream().filter(group -> group.isRemoved == isRemoved).mapToInt(group -> group.id).sorted().toArray();
+    }
+
+    /** Returns the number in the origin mark of a group or tombstone, 0 for none. */
+    public long originOf(final int groupId) {
+        return numbers.containsKey(groupId) ? get(groupId).origin.origin().number() : 0;
+    }
+
+    /** See {@link ReplicaStorage#directory}. Any thread. */
+    public Path directoryOf(final int groupId) {
+        return layout.directoryOf(groupId);
+    }
+
+    /** Returns false if the disk is too full for a new group. */
+    public boolean canCreate() {
+        return writer.isBusy(Records.STATE_BYTES) || writer.canTake(Records.STATE_BYTES);
+    }
+
+    /** Creates a group with an empty log. */
+    public ReplicaStorage create(final int groupId, final int[] firstMembers) {
+        return create(groupId, firstMembers, 0, 0);
+    }
+
+    /**
+     * Creates a group whose log continues after a snapshot, which must be durable. Marks that the caller writes next are part of the same
+     * record. A group with a tombstone keeps its term and vote, and gets a loss mark for the entries that it once had.
+     */
+    public ReplicaStorage create(final int groupId, final int[] firstMembers, final long baseIndex, final long baseTerm) {
+        if (groupId < 0 || contains(groupId) || beingRemoved.contains(groupId)) {
+            throw new IllegalArgumentException("the group id is negative or in use: group=" + groupId);
+        }
+        final StoredGroup group = new StoredGroup(groupId, pool);
+        group.firstMembers = IntStream.of(firstMembers).sorted().toArray();
+        if (isRemoved(groupId)) {
+            final StoredGroup tombstone = get(groupId);
+            group.term = tombstone.term;
+            group.votedFor = tombstone.votedFor;
+            group.lostIndex = tombstone.lostIndex;
+        }
+        if (baseTerm > group.term) {
+            group.term = baseTerm;
+            group.votedFor = 0;
+        }
+        add(group);
+        writer.keep(group, baseIndex, baseTerm, baseIndex);
+        return open(groupId);
+    }
+
+    /** Replaces a group with a tombstone, then deletes its folder, then runs {@code done}. The replica must be closed. */
+    public void remove(final int groupId, final Runnable done) {
+        final StoredGroup group = get(groupId);
+        group.lostIndex = Math.max(1, Math.max(group.lostIndex, group.lastIndex));
+        writer.keep(group, 0, 0, 0);
+        group.isRemoved = true;
+        beingRemoved.add(groupId);
+        whenDurable(() -> cleaner.add(groupId, () -> {
+            beingRemoved.remove(groupId);
+            done.run();
+        }));
+    }
+
+    /** Runs a task when all changes so far are durable, with every sync policy. */
+    public void whenDurable(final Runnable task) {
+        writer.whenDurable(task);
+    }
+
+    /** Returns the agent that deletes the folders of removed groups, for a thread that may wait for the disk. */
+    public Agent cleaner() {
+        return cleaner;
+    }
+
+    @Override
+    public ReplicaStorage open(final int groupId) {
+        return new Group(get(groupId));
+    }
+
+    @Override
+    public StorageIdentity identity() {
+        return layout.identity();
+    }
+
+    @Override
+    public SegmentedLog files() {
+        return files;
+    }
+
+    @Override
+    public LogSyncAgent sync() {
+        return sync;
+    }
+
+    @Override
+    public boolean isPending() {
+        return syncs.isPending() || collector.isPending() || cleaner.isPending();
+    }
+
+    @Override
+    public int poll(final Listener listener) {
+        return syncs.poll(listener) + cleaner.poll();
+    }
+
+    @Override
+    public int flush() {
+        writer.flush();
+return collector.doWork() + syncs.flush();
+    }
+
+    @Override
+    public void tick(final long nowNs) {
+        collector.tick(nowNs);
+        if (nowNs - peerIndexesNs >= PEER_INDEXES_NS && writer.writePeerIndexes(PEER_INDEXES_PER_TICK)) {
+            peerIndexesNs = nowNs;
+        }
+    }
+
+    /** Syncs on this thread, while the sync thread does not run. */
+    public void syncNow() {
+        writer.flush();
+        syncs.request();
+        boolean isMore = true;
+        while (isMore) {
+            isMore = syncs.flush() + sync.doWork() > 0;
+        }
+        final Throwable failure = sync.failure();
+        if (failure != null) {
+            LangUtil.rethrowUnchecked(failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (files) {
+            if (sync.failure() == null && files.isUsable()) {
+                writer.writePeerIndexes(Integer.MAX_VALUE);
+                writer.flush();
+                parts.log().close();
+            }
+        } finally {
+            parts.source().release();
+        }
+    }
+
+    private final class Group implements ReplicaStorage {
+        private final StoredGroup group;
+        private final GroupLog log;
+        private final GroupMarks state;
+
+        Group(final StoredGroup group) {
+            group.requirePresent();
+            this.group = group;
+            log = new GroupLog(group, parts);
+            state = new GroupMarks(group, parts);
+        }
+
+        @Override
+        public void continueFrom(final NewestSnapshot snapshot) {
+            snapshot.requireReaches(log, directory());
+            if (!snapshot.isIn(this)) {
+                log.tryReset(snapshot.index(), snapshot.term());
+                syncNow();
+            }
+        }
+
+    @Override
+    public int groupId() {
+        return group.id;
+    }
+
+    @Override
+    public int[] firstMembers() {
+        return group.firstMembers;
+    }
+
+    @Override
+    public StorageIdentity identity() {
+        return layout.identity();
+    }
+
+    @Override
+    public Path directory() {
+        return directoryOf(group.id);
+    }
+
+    @Override
+    public ReplicaLog log() {
+        return log;
+    }
+
+    @Override
+    public ReplicaState state() {
+        return state;
+    }
+
+    @Override
+    public RecoveredEntries recoveredEntries() {
+        return group.recovered;
+    }
+}
+}
