@@ -1,5 +1,9 @@
 package io.balsa.rocksdb;
 
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Collects the changes of a command, a timer or a session callback. Reads see these changes at once. If the callback throws an exception, its
  * writes, timers and events are all discarded.
@@ -34,4 +38,20 @@ public interface Batch extends StateReader {
      * @throws IllegalStateException if the state machine does not implement {@link io.balsa.statemachine.SessionStateMachine}
      */
     void send(long sessionId, byte[] event);
+
+    /**
+     * Moves a range of keys to a new group, with the values that they have when the command returns. The state machine must be in a
+     * {@link SharedDatabase}. If the split is refused, the whole command is rejected; see {@link io.balsa.statemachine.CommittedCommand#split}.
+     *
+     * @param untilExclusive end of the range, above {@code from}; null for no end
+     * @param extraKeys keys and values that only the new group gets, such as its bounds
+     * @param timerIds timers of earlier commands that move to the new group
+     * @throws IllegalStateException outside a command, or at the second call in a command
+     */
+    void split(
+            int groupId,
+            byte[] from,
+            byte @Nullable [] untilExclusive,
+            List<Map.Entry<byte[], byte[]>> extraKeys,
+            long... timerIds);
 }

@@ -1,9 +1,11 @@
 package io.balsa.rocksdb;
 
+import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -25,6 +27,9 @@ final class CallBatch implements Batch {
     private @Nullable Database database;
     private @Nullable Timers timers;
     private @Nullable Events events;
+    /** The running command, until it has split the group. */
+    private @Nullable CommittedCommand command;
+
     private boolean isChanging;
 
     void use(final Database opened) {
@@ -37,6 +42,10 @@ final class CallBatch implements Batch {
 
     void use(final Events newEvents) {
         events = newEvents;
+    }
+
+    boolean isOpen() {
+        return database != null;
     }
 
     Database database() {
@@ -78,7 +87,8 @@ final class CallBatch implements Batch {
         });
     }
 
-    void begin() {
+    void begin(final @Nullable CommittedCommand running) {
+        command = running;
         isChanging = true;
     }
 
@@ -161,6 +171,35 @@ final class CallBatch implements Batch {
         }
         final byte[] copy = event.clone();
         effects.add(() -> target.send(sessionId, copy));
+    }
+
+    @Override
+    public void split(
+            final int groupId,
+            final byte[] from,
+            final byte @Nullable [] untilExclusive,
+            final List<Map.Entry<byte[], byte[]>> extraKeys,
+            final long... timerIds) {
+        checkChanging();
+        final CommittedCommand running = command;
+        if (running == null) {
+            throw new IllegalStateException("only a command may split its group, and only once: groupId=" + groupId);
+        }
+        if (untilExclusive != null && Arrays.compareUnsigned(from, untilExclusive) >= 0) {
+            throw new IllegalArgumentException("the range of a split must end after its start: groupId=" + groupId);
+        }
+        final GroupCopies.Range range = new GroupCopies.Range(
+                groupId,
+                from.clone(),
+                untilExclusive == null ? null : untilExclusive.clone(),
+                extraKeys.stream()
+                        .map(extra -> Map.entry(
+                                extra.getKey().clone(), extra.getValue().clone()))
+                        .toList());
+        final long[] movedIds = timerIds.clone();
+        command = null;
+        // The node may refuse the split, so it must be the first effect.
+        effects.add(0, () -> database().split(running, range, movedIds));
     }
 
     private <T> T declared(final @Nullable T service, final String type) {

@@ -1,6 +1,9 @@
 package io.balsa.rocksdb;
 
 import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateHash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,11 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -24,41 +24,40 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatchWithIndex;
-import org.rocksdb.WriteOptions;
 
 /**
- * An open database with the changes that are not written yet. The documentation of the package shows its keys.
+ * The state of one state machine in an {@link Engine}, with the changes that are not written yet.
+ * The documentation of the package shows its keys.
  *
  * <p>The first error of RocksDB is final: nothing is read or written afterwards. Threading: one thread at a time, except for reads of a snapshot.
  */
 final class Database {
-    static final byte[] HEAD_KEY = {};
-
-    private static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
     /** Upper limit of the bytes that a write buffer needs for an entry, besides its key and value. */
     private static final int ENTRY_OVERHEAD_BYTES = 64;
     /** The check for errors of background threads takes a lock of the database, so not every write makes it. */
     private static final int WRITES_PER_CHECK = 64;
 
-    /** The index of a database that contains a part of a migration. */
-    private static final long INCOMPLETE = -1;
+    /** The index of a database that contains a part of a migration or of a checkpoint. */
+    static final long INCOMPLETE = -1;
 
     private static final int HASH_OFFSET = Long.BYTES;
     private static final int VERSION_OFFSET = HASH_OFFSET + Long.BYTES;
 
-    private final Path folder;
-    private final DatabaseOptions options;
+    private final Engine engine;
     private final RocksDB rocks;
-    private final ColumnFamilyHandle ofService;
-    private final ColumnFamilyHandle ofNode;
-    private final ReadOptions reading;
-    private final WriteOptions writing;
+    private final KeySpace space;
+    private final byte[] headKey;
+    private final Runnable onClosed;
+    private final GroupCopies copies;
     private final WriteBatchWithIndex unwritten;
     private final ParallelReads parallelReads;
     private final CRC32C checksum = new CRC32C();
     private final ByteBuffer head = ByteBuffer.allocate(VERSION_OFFSET + Integer.BYTES);
-    private final ByteBuffer recordKey = ByteBuffer.allocateDirect(Long.BYTES);
-    private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 12);
+    private final ByteBuffer recordKey;
+
+    private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 8);
+    /** The keys that a split has handed over. The next write deletes them. */
+    private GroupCopies.@Nullable Range handedOver;
 
     private long index;
     private long deletedUntilIndex;
@@ -71,28 +70,29 @@ final class Database {
     private @Nullable LinkedCheckpoint checkpoint;
     private volatile @Nullable ApplyException failure;
 
-    /** Opens or creates the database, which then owns the options. */
-    Database(final Path folder, final DatabaseOptions options) throws IOException {
-        this.folder = folder;
-        this.options = options;
-        final List<ColumnFamilyHandle> families = new ArrayList<>();
-        RocksDB opened = null;
+    /** Opens a state. It takes over the caller's use of the engine, also if it fails. */
+    Database(final Engine engine, final KeySpace space, final Runnable onClosed) throws IOException {
+        this.engine = engine;
+        this.space = space;
+        this.onClosed = onClosed;
+        rocks = engine.rocks;
+        headKey = space.first();
+        recordKey = ByteBuffer.allocateDirect(headKey.length + Long.BYTES).put(headKey);
         try {
-            opened = options.open(folder, families);
-            opened.get(families.get(1), HEAD_KEY, head.array());
+            rocks.get(engine.ofNode, headKey, head.array());
         } catch (final RocksDBException e) {
-            CloseHelper.closeAll(opened, options);
-            throw new IOException(describe(e), e);
+            engine.release(false);
+            throw new IOException(engine.describe(e), e);
         }
-        rocks = opened;
-        ofService = families.get(0);
-        ofNode = families.get(1);
-        reading = new ReadOptions();
-        writing = new WriteOptions().setDisableWAL(true);
         unwritten = new WriteBatchWithIndex(true);
-        parallelReads = new ParallelReads(rocks);
+        parallelReads = new ParallelReads(rocks, engine.readers);
+        copies = new GroupCopies(engine, space);
         index = head.getLong(0);
         changesHash = head.getLong(HASH_OFFSET);
+    }
+
+    Path folder() {
+        return engine.folder;
     }
 
     long index() {
@@ -123,7 +123,7 @@ final class Database {
     byte @Nullable [] get(final byte[] key) {
         checkIntact();
         try {
-            return unwritten.getFromBatchAndDB(rocks, reading, key);
+            return unwritten.getFromBatchAndDB(rocks, engine.reading, space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -131,7 +131,7 @@ final class Database {
 
     byte @Nullable [] get(final Snapshot snapshot, final byte[] key) {
         try (ReadOptions earlier = new ReadOptions().setSnapshot(snapshot)) {
-            return rocks.get(earlier, key);
+            return rocks.get(earlier, space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -151,7 +151,7 @@ final class Database {
         return found;
     }
 
-    private void scan(
+    void scan(
             final @Nullable Snapshot snapshot,
             final byte[] from,
             final byte @Nullable [] until,
@@ -161,14 +161,15 @@ final class Database {
         if (limit == 0 || (until != null && Arrays.compareUnsigned(from, until) >= 0)) {
             return;
         }
-        try (Slice end = until == null ? null : new Slice(until);
+        final byte[] storedEnd = space.end(until);
+        try (Slice end = storedEnd == null ? null : new Slice(storedEnd);
                 ReadOptions range = end == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(end);
                 RocksIterator keys = snapshot == null
-                        ? unwritten.newIteratorWithBase(ofService, rocks.newIterator(range), range)
+                        ? unwritten.newIteratorWithBase(engine.ofService, rocks.newIterator(range), range)
                         : rocks.newIterator(range.setSnapshot(snapshot))) {
             long count = 0;
-            for (keys.seek(from); keys.isValid(); keys.next()) {
-                found.accept(keys.key(), keys.value());
+            for (keys.seek(space.stored(from)); keys.isValid(); keys.next()) {
+                found.accept(space.plain(keys.key()), keys.value());
                 if (++count == limit) {
                     break;
                 }
@@ -182,7 +183,7 @@ final class Database {
     void put(final byte[] key, final byte[] value) {
         beforeChange(mix(mix(StateHash.SEED, key), value), (long) key.length + value.length);
         try {
-            unwritten.put(key, value);
+            unwritten.put(space.stored(key), value);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -191,14 +192,14 @@ final class Database {
     void delete(final byte[] key) {
         beforeChange(mix(StateHash.SEED, key), key.length);
         try {
-            unwritten.delete(key);
+            unwritten.delete(space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
         }
     }
 
     private void beforeChange(final long hash, final long lengthBytes) {
-        if (writesParts && unwrittenBytes > options.writeBufferBytes() / 4) {
+        if (writesParts && unwrittenBytes > engine.options.writeBufferBytes() / 4) {
             writePart();
         }
         if (!hasSavePoint) {
@@ -224,7 +225,7 @@ final class Database {
         checkIntact();
         keepChanges();
         try {
-            checkBackground(rocks);
+            engine.checkBackground();
             writeWithHead(INCOMPLETE);
         } catch (final RocksDBException e) {
             throw fail(e);
@@ -267,14 +268,14 @@ final class Database {
         }
         try {
             if (++writes % WRITES_PER_CHECK == 0) {
-                checkBackground(rocks);
+                engine.checkBackground();
             }
-            unwritten.put(ofNode, recordKey.clear().putLong(0, newIndex), recordValue.flip());
+            unwritten.put(engine.ofNode, recordKey.clear().putLong(headKey.length, newIndex), recordValue.flip());
             final boolean endsMigration = index == INCOMPLETE;
             writeWithHead(newIndex);
             if (endsMigration) {
                 // Otherwise, a crash would repeat the whole migration.
-                flush(true);
+                engine.flush(true);
             }
         } catch (final RocksDBException e) {
             throw fail(e);
@@ -283,18 +284,27 @@ final class Database {
 
     private void writeWithHead(final long newIndex) throws RocksDBException {
         unwritten.put(
-                ofNode,
-                HEAD_KEY,
+                engine.ofNode,
+                headKey,
                 head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array());
-        rocks.write(writing, unwritten);
+        if (handedOver != null) {
+            // The index of the batch cannot hold a range, but no read follows before the write.
+            unwritten
+                    .getWriteBatch()
+                    .deleteRange(space.stored(handedOver.from()), space.end(handedOver.untilExclusive()));
+            handedOver = null;
+        }
+        rocks.write(engine.writing, unwritten);
         unwritten.clear();
         unwrittenBytes = 0;
         index = newIndex;
     }
 
     byte @Nullable [] readRecord(final long fromIndex) {
-        try (RocksIterator records = rocks.newIterator(ofNode)) {
-            records.seek(keyOf(fromIndex));
+        try (Slice end = new Slice(space.ofRecord(Long.MAX_VALUE));
+                ReadOptions range = new ReadOptions().setIterateUpperBound(end);
+                RocksIterator records = rocks.newIterator(engine.ofNode, range)) {
+            records.seek(space.ofRecord(fromIndex));
             records.status();
             return records.isValid() ? records.value() : null;
         } catch (final RocksDBException e) {
@@ -307,7 +317,11 @@ final class Database {
         try {
             // The ranges must not overlap: a flush cuts n nested ranges into n * n / 2 pieces.
             if (untilIndexExclusive > deletedUntilIndex) {
-                rocks.deleteRange(ofNode, writing, keyOf(deletedUntilIndex), keyOf(untilIndexExclusive));
+                rocks.deleteRange(
+                        engine.ofNode,
+                        engine.writing,
+                        space.ofRecord(deletedUntilIndex),
+                        space.ofRecord(untilIndexExclusive));
                 deletedUntilIndex = untilIndexExclusive;
             }
         } catch (final RocksDBException e) {
@@ -315,15 +329,34 @@ final class Database {
         }
     }
 
-    LinkedCheckpoint beginCheckpoint(final Path target) {
+    /** Returns a copy of the head, with the given index. */
+    byte[] headAt(final long atIndex) {
+        return ByteBuffer.wrap(head.array().clone())
+                .putLong(0, atIndex)
+                .putLong(HASH_OFFSET, changesHash)
+                .array();
+    }
+
+    void split(final CommittedCommand command, final GroupCopies.Range range, final long[] timerIds) {
+        if (space.equals(KeySpace.ALL)) {
+            throw new CommandRejectedException("only a state machine in a SharedDatabase can split");
+        }
+        command.splitFiles(range.groupId(), copies.part(this, range, command.index()), timerIds);
+        handedOver = range;
+    }
+
+    DiskStateMachine.Checkpoint beginCheckpoint(final Path target) {
         checkIntact();
+        if (!space.equals(KeySpace.ALL)) {
+            return copies.beginCheckpoint(this, target);
+        }
         cancelCheckpoint();
         try {
-            flush(false);
+            engine.flush(false);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
-        checkpoint = new LinkedCheckpoint(rocks, ofNode, index, folder, target, options.writeBufferBytes() / 2);
+        checkpoint = new LinkedCheckpoint(engine, index, target);
         return checkpoint;
     }
 
@@ -340,36 +373,18 @@ final class Database {
         }
     }
 
-    /** After a compaction has failed on a full disk, RocksDB accepts writes for a while, and then blocks them without an error. */
-    static void checkBackground(final RocksDB rocks) throws RocksDBException {
-        if (rocks.getLongProperty("rocksdb.background-errors") > 0) {
-            throw new RocksDBException("a flush or a compaction failed, see the file LOG");
-        }
-    }
-
     /** Closes the database after its {@link #parallelReads} were closed, and discards unwritten changes. A flush makes the next start faster. */
     void close(final boolean flushes) {
         cancelCheckpoint();
-        try {
-            if (flushes && failure == null) {
-                flush(true);
-            }
-        } catch (final RocksDBException e) {
-            LOG.log(System.Logger.Level.WARNING, describe(e));
-        } finally {
-            CloseHelper.closeAll(unwritten, reading, writing, rocks, options);
-        }
+        copies.close();
+        unwritten.close();
+        onClosed.run();
+        engine.release(flushes && failure == null);
     }
 
     private void cancelCheckpoint() {
         if (checkpoint != null) {
             checkpoint.cancel();
-        }
-    }
-
-    private void flush(final boolean waits) throws RocksDBException {
-        try (FlushOptions flush = new FlushOptions().setWaitForFlush(waits).setAllowWriteStall(true)) {
-            rocks.flush(flush, List.of(ofService, ofNode));
         }
     }
 
@@ -381,17 +396,9 @@ final class Database {
 
     private ApplyException fail(final RocksDBException cause) {
         failure = new ApplyException(
-                describe(cause) + "; free or repair the disk, and restart the node."
+                engine.describe(cause) + "; free or repair the disk, and restart the node."
                         + " If a file is damaged, replace this node",
                 cause);
         return failure;
-    }
-
-    private String describe(final RocksDBException cause) {
-        return "RocksDB failed: folder=" + folder + ", cause=" + cause.getMessage();
-    }
-
-    private static byte[] keyOf(final long index) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 }

@@ -67,7 +67,7 @@ final class DatabaseFiles {
         return name.endsWith(".sst") || name.endsWith(".blob");
     }
 
-    private static List<Path> list(final Path folder) throws IOException {
+    static List<Path> list(final Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
         }

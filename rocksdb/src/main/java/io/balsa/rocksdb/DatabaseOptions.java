@@ -88,6 +88,18 @@ final class DatabaseOptions implements AutoCloseable {
                 families);
     }
 
+    static void checkMemory(final long memoryBytes) {
+        if (memoryBytes < MIB) {
+            throw new IllegalArgumentException(
+                    "too little memory for RocksDB: memoryBytes=" + memoryBytes + ", min=" + MIB);
+        }
+    }
+
+    /** Returns the settings for a table with keys of the service. */
+    Options ofTables() {
+        return options;
+    }
+
     long writeBufferBytes() {
         return Math.min(ofService.writeBufferSize(), ofNode.writeBufferSize());
     }

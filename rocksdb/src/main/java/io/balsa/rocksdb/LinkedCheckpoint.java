@@ -2,13 +2,9 @@ package io.balsa.rocksdb;
 
 import io.balsa.statemachine.DiskStateMachine;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -22,10 +18,8 @@ import org.rocksdb.RocksDBException;
 final class LinkedCheckpoint implements DiskStateMachine.Checkpoint {
     private static final long POLL_NS = 1_000_000;
 
-    private final RocksDB rocks;
-    private final ColumnFamilyHandle ofNode;
+    private final Engine engine;
     private final long index;
-    private final Path folder;
     private final Path target;
     /** Bytes that can be written without causing a flush. Only the apply thread uses this field. */
     private long roomBytes;
@@ -33,19 +27,11 @@ final class LinkedCheckpoint implements DiskStateMachine.Checkpoint {
     private volatile boolean hasEnded;
     private @Nullable Exception failure;
 
-    LinkedCheckpoint(
-            final RocksDB rocks,
-            final ColumnFamilyHandle ofNode,
-            final long index,
-            final Path folder,
-            final Path target,
-            final long roomBytes) {
-        this.rocks = rocks;
-        this.ofNode = ofNode;
+    LinkedCheckpoint(final Engine engine, final long index, final Path target) {
+        this.engine = engine;
         this.index = index;
-        this.folder = folder;
         this.target = target;
-        this.roomBytes = roomBytes;
+        roomBytes = engine.options.writeBufferBytes() / 2;
     }
 
     void beforeWrite(final long lengthBytes) {
@@ -83,28 +69,21 @@ final class LinkedCheckpoint implements DiskStateMachine.Checkpoint {
     }
 
     private void take() throws IOException, RocksDBException {
-        while (flushedIndex() < index) {
-            Database.checkBackground(rocks);
+        while (engine.flushedIndex(KeySpace.ALL) < index) {
+            engine.checkBackground();
             LockSupport.parkNanos(POLL_NS);
         }
-        rocks.disableFileDeletions();
+        engine.rocks.disableFileDeletions();
         try {
-            final RocksDB.LiveFiles files = rocks.getLiveFiles(false);
-            final long flushedIndex = flushedIndex();
+            final RocksDB.LiveFiles files = engine.rocks.getLiveFiles(false);
+            final long flushedIndex = engine.flushedIndex(KeySpace.ALL);
             if (flushedIndex != index) {
                 throw new IOException("RocksDB has flushed later writes: index=" + index + ", flushedIndex="
                         + flushedIndex + "; remove options that flush a write buffer before it is full");
             }
-            DatabaseFiles.link(folder, files, target);
+            DatabaseFiles.link(engine.folder, files, target);
         } finally {
-            rocks.enableFileDeletions();
-        }
-    }
-
-    private long flushedIndex() throws RocksDBException {
-        try (ReadOptions onlyFiles = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER)) {
-            final byte[] head = rocks.get(ofNode, onlyFiles, Database.HEAD_KEY);
-            return head == null ? 0 : ByteBuffer.wrap(head).getLong();
+            engine.rocks.enableFileDeletions();
         }
     }
 }

@@ -3,33 +3,45 @@ package io.balsa.rocksdb;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
-/** Answers queries from snapshots of RocksDB, on threads that start with the first such query. The node limits the number of open answers. */
+/** Answers queries from snapshots of RocksDB, on the reader threads. The node limits the number of open answers. */
 final class ParallelReads implements AutoCloseable {
-    private static final int THREADS = 8;
-
     private final RocksDB rocks;
     private final Set<Snapshot> views = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        final Thread thread = new Thread(task, "balsa-rocksdb-reader");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor threads;
+    /** Has one party until {@link #close}, and one for each answer that the threads have accepted. */
+    private final Phaser users = new Phaser(1);
 
-    ParallelReads(final RocksDB rocks) {
+    private volatile boolean isClosing;
+
+    ParallelReads(final RocksDB rocks, final Executor threads) {
         this.rocks = rocks;
+        this.threads = threads;
+    }
+
+    private void execute(final Runnable answer) {
+        if (isClosing || users.register() < 0) {
+            throw new RejectedExecutionException("the state was closed or replaced");
+        }
+        threads.execute(() -> {
+            try {
+                answer.run();
+            } finally {
+                users.arriveAndDeregister();
+            }
+        });
     }
 
     void answer(final ResponseWriter response, final BiConsumer<Snapshot, ResponseWriter> answer) {
         final Snapshot view = rocks.getSnapshot();
         views.add(view);
-        response.later(threads, late -> {
+        response.later(this::execute, late -> {
             try {
                 answer.accept(view, late);
             } finally {
@@ -42,20 +54,10 @@ final class ParallelReads implements AutoCloseable {
     /** Waits for all answers, even after an interrupt: a read of a closed database would crash the process. */
     @Override
     public void close() {
-        threads.shutdown();
-        boolean isInterrupted = false;
-        while (!threads.isTerminated()) {
-            try {
-                threads.awaitTermination(1, TimeUnit.DAYS);
-            } catch (final InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
+        isClosing = true;
+        users.awaitAdvance(users.arriveAndDeregister());
         // The answers of these views still wait in the node. They never run, because the executor rejects them.
         views.forEach(rocks::releaseSnapshot);
         views.clear();
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

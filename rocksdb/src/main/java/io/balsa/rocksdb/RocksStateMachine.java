@@ -30,11 +30,12 @@ import org.rocksdb.Options;
  */
 public abstract class RocksStateMachine implements DiskStateMachine {
     private static final long DEFAULT_MEMORY_BYTES = 256 << 20;
-    private static final long MIN_MEMORY_BYTES = 1 << 20;
 
     final CallBatch calls = new CallBatch();
 
     private final long memoryBytes;
+    private final @Nullable SharedDatabase shared;
+    private final KeySpace keys;
     private @Nullable Path stateFolder;
     private @Nullable DiskReserve reserve;
 
@@ -49,11 +50,20 @@ public abstract class RocksStateMachine implements DiskStateMachine {
      * @param memoryBytes native memory for the cache and the write buffers, at least 1 MiB; may differ between nodes
      */
     protected RocksStateMachine(final long memoryBytes) {
-        if (memoryBytes < MIN_MEMORY_BYTES) {
-            throw new IllegalArgumentException(
-                    "too little memory for RocksDB: memoryBytes=" + memoryBytes + ", min=" + MIN_MEMORY_BYTES);
-        }
+        DatabaseOptions.checkMemory(memoryBytes);
         this.memoryBytes = memoryBytes;
+        shared = null;
+        keys = KeySpace.ALL;
+    }
+
+    /** Creates the state machine of a group in the database of its host. {@link #configure} is not called. */
+    protected RocksStateMachine(final SharedDatabase database, final int groupId) {
+        if (groupId < 0) {
+            throw new IllegalArgumentException("the id of a group is negative: groupId=" + groupId);
+        }
+        memoryBytes = 0;
+        shared = Objects.requireNonNull(database, "database");
+        keys = new KeySpace(groupId);
     }
 
     /** Applies a committed command, and writes its response. May throw a {@link io.balsa.statemachine.CommandRejectedException} at any point. */
@@ -107,7 +117,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final void apply(final CommittedCommand command, final ResponseWriter response) {
         synchronized (calls) {
-            calls.begin();
+            calls.begin(command);
             try {
                 apply(command, calls, response);
                 calls.commit();
@@ -162,7 +172,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     private void atomically(final Runnable call) {
         synchronized (calls) {
-            calls.begin();
+            calls.begin(null);
             try {
                 call.run();
                 calls.commit();
@@ -227,10 +237,12 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final long open(final Path folder) throws IOException {
-        DatabaseFiles.loadLibrary();
-        calls.use(new Database(folder, new DatabaseOptions(memoryBytes, this::configure)));
+        calls.use(
+                shared != null
+                        ? shared.open(keys, folder)
+                        : new Database(new Engine(folder, memoryBytes, this::configure), keys, () -> {}));
         stateFolder = folder;
-        reserve = new DiskReserve(folder.toFile(), System.nanoTime());
+        reserve = new DiskReserve(calls.database().folder().toFile(), System.nanoTime());
         return calls.database().index();
     }
 
@@ -259,9 +271,22 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final long restore(final Path checkpoint) throws IOException {
         final Path folder = Objects.requireNonNull(stateFolder, "the database was never opened");
-        calls.closeDatabase(false);
-        DatabaseFiles.restore(checkpoint, folder);
+        if (shared == null) {
+            calls.closeDatabase(false);
+            DatabaseFiles.restore(checkpoint, folder);
+        } else {
+            calls.database().checkIntact();
+            shared.restore(keys, checkpoint, folder);
+            calls.closeDatabase(false);
+        }
         return open(folder);
+    }
+
+    @Override
+    public final void delete() throws IOException {
+        if (shared != null && calls.isOpen()) {
+            shared.delete(keys);
+        }
     }
 
     /** Flushes and closes the database. A subclass that overrides this method must call it. */

@@ -21,6 +21,11 @@ public abstract class TypedRocksStateMachine<C, Q, R> extends RocksStateMachine 
         super(memoryBytes);
     }
 
+    /** Creates the state machine of a group in the database of its host. */
+    protected TypedRocksStateMachine(final SharedDatabase database, final int groupId) {
+        super(database, groupId);
+    }
+
     /**
      * Applies a committed command, and returns its result. May throw a {@link io.balsa.statemachine.CommandRejectedException} at any point.
      *

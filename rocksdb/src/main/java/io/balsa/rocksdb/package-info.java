@@ -16,6 +16,14 @@
  *
  * <p>RocksDB's write-ahead log is off, because the Raft log already has each command. RocksDB flushes both column families atomically. So after a
  * crash, the database is at the end of an earlier batch, and the node applies the later commands again.
+ *
+ * <h2>One database for many groups</h2>
+ *
+ * <p>In a {@link io.balsa.rocksdb.SharedDatabase}, each key begins with the id of its group (int32). So two groups never share a key, even if
+ * a host has a new group and also a replica that has not applied the split yet.
+ *
+ * <p>The node discards a state by emptying its folder. So that folder holds a <em>token</em>: an empty file with a random name. The database
+ * stores its path under the highest index, and deletes the keys of a group whose token is gone.
  */
 @NullMarked
 package io.balsa.rocksdb;

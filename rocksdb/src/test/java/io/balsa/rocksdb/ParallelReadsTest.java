@@ -16,7 +16,7 @@ class ParallelReadsTest {
                 getClass().getClassLoader(), new Class<?>[] {ResponseWriter.class}, (proxy, method, arguments) -> null);
         DatabaseFiles.loadLibrary();
         try (RocksDB rocks = RocksDB.open(folder.toString())) {
-            try (ParallelReads reads = new ParallelReads(rocks)) {
+            try (ParallelReads reads = new ParallelReads(rocks, Runnable::run)) {
                 reads.answer(waiting, (view, late) -> {});
                 assertThat(rocks.getLongProperty("rocksdb.num-snapshots")).isOne();
             }
