@@ -35,6 +35,7 @@ module io.balsa.core {
     // The key-value store
     exports io.balsa.kv;
     exports io.balsa.kv.history;
+    uses io.balsa.kv.EtcdFormats;
     uses io.balsa.kv.KvGateway;
 
     // The algorithm alone

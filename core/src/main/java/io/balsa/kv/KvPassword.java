@@ -11,8 +11,8 @@ import java.security.SecureRandom;
  *
  * <p>Ownership: the arrays must not change.
  *
- * @param salt random bytes, different for each user
- * @param iterations number of iterations to derive the key
+ * @param salt 16 random bytes, different for each user. The hash of the password in the form of etcd may follow them
+ * @param iterations number of iterations to derive the key; for a password that was imported from etcd, the negated cost of bcrypt
  * @param verifier hash of the key
  */
 public record KvPassword(byte[] salt, int iterations, byte[] verifier) {

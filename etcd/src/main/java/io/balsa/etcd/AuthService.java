@@ -19,7 +19,6 @@ import io.balsa.etcd.AuthMessages.UserListResponse;
 import io.balsa.etcd.AuthMessages.UserRevokeRoleRequest;
 import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.kv.KvException;
-import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
@@ -287,8 +286,10 @@ final class AuthService {
     private UnaryOperator<KvRights> addUser(final UserAddRequest request) {
         final boolean hasPassword =
                 request.options() == null || !request.options().noPassword();
-        return rights ->
-                RightsChanges.addUser(rights, request.name(), hasPassword ? KvPassword.of(request.password()) : null);
+        return rights -> RightsChanges.addUser(
+                rights,
+                request.name(),
+                hasPassword ? Passwords.of(KvRights.NONE, request.name(), request.password()) : null);
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
@@ -297,9 +298,7 @@ final class AuthService {
         return rights -> rights.withUser(
                 request.name(),
                 new KvRights.User(
-                        request.password().isEmpty()
-                                ? null
-                                : KvLogins.password(rights, request.name(), request.password()),
+                        request.password().isEmpty() ? null : Passwords.of(rights, request.name(), request.password()),
                         RightsChanges.user(rights, request.name()).roles()));
     }
 

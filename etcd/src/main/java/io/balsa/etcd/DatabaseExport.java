@@ -14,12 +14,14 @@ import io.balsa.kv.protocol.KvLeaseLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the records of the store at one revision to a file that etcd can restore. The file does not contain the history before this
- * revision.
+ * Writes the records of the store at one revision, the leases and the rights to a file that etcd can restore. The file does not contain
+ * the history before this revision.
  *
  * <p>etcd stores its records in the order of their revisions. This store returns them in key order. So the records are sorted in a
  * temporary file, and so are the leases. The heap that an export needs does not depend on their number.
@@ -27,7 +29,7 @@ import java.util.List;
  * <p>Threading: one thread; the methods block.
  */
 final class DatabaseExport {
-    private static final int REVISION_LENGTH = 17;
+    static final int REVISION_LENGTH = 17;
     private static final long MS_PER_S = 1000;
     private static final long ENDED_TTL_S = 1;
     private static final int SORT_BYTES = 4 << 20;
@@ -39,7 +41,7 @@ final class DatabaseExport {
     private final EntrySorter leases;
 
     /** A lease as etcd stores it. */
-    private record StoredLease(long id, long ttl, long remainingTtl) {}
+    record StoredLease(long id, long ttl, long remainingTtl) {}
 
     private DatabaseExport(final StoreAccess access, final ScratchFile unsorted) {
         this.access = access;
@@ -69,6 +71,15 @@ final class DatabaseExport {
                 + "; free some space, or start the node with another -Djava.io.tmpdir");
     }
 
+    /** Returns a digest for the hash that follows the database in a snapshot. */
+    static MessageDigest newHash() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is not available, although Java requires it", e);
+        }
+    }
+
     private ScratchFile fill(final ScratchFile database) throws IOException {
         try {
             final long revision = readRecords();
@@ -76,6 +87,7 @@ final class DatabaseExport {
             final BoltFile file = new BoltFile(database);
             writeRecords(revision, file.bucket("key"));
             writeLeases(file.bucket("lease"));
+            DatabaseRights.write(AuthService.users(access, ReadMode.LOCAL).read(), file);
             final BoltBucket meta = file.bucket("meta");
             meta.add(HttpPage.utf8("consistent_index"), new byte[Long.BYTES]);
             meta.add(HttpPage.utf8("finishedCompactRev"), revision(revision, 0));

@@ -102,8 +102,7 @@ final class MaintenanceService {
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
-                        call -> new SnapshotStream(
-                                call, store.as(call.token()), state, node.config(), scans, executor)),
+                        SnapshotStream.handler(node, store, state, scans, executor)),
                 ApiMethod.unary(
                         NAME + "MoveLeader",
                         PATH + "transfer-leadership",

@@ -115,10 +115,7 @@ final class RightsChanges {
         if (granted == null) {
             throw EtcdError.PERMISSION_NOT_GIVEN.exception();
         }
-        final KvRights.Permission added = new KvRights.Permission(
-                Translation.range(granted.key(), granted.rangeEnd()),
-                granted.permType() != PermissionType.WRITE,
-                granted.permType() != PermissionType.READ);
+        final KvRights.Permission added = permission(granted);
         permissions.removeIf(permission -> BY_RANGE.compare(permission, added) == 0);
         permissions.add(added);
         permissions.sort(BY_RANGE);
@@ -132,6 +129,13 @@ final class RightsChanges {
             throw EtcdError.PERMISSION_NOT_GRANTED.exception();
         }
         return rights.withRole(roleName, permissions);
+    }
+
+    static KvRights.Permission permission(final Permission message) {
+        return new KvRights.Permission(
+                Translation.range(message.key(), message.rangeEnd()),
+                message.permType() != PermissionType.WRITE,
+                message.permType() != PermissionType.READ);
     }
 
     static Permission message(final KvRights.Permission permission) {

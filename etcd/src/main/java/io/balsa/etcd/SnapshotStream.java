@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.client.ReadMode;
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.bolt.ScratchFile;
@@ -7,14 +8,17 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.RaftNode;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
+    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final long MAJORITY_TIMEOUT_MS = 3000;
     private static final int BLOB_LENGTH = 32 * 1024;
     /** An export leaves room on the disk for this many segments of the log. */
     private static final int SPARE_SEGMENTS = 4;
@@ -32,12 +38,17 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private final ApiCall<SnapshotResponse> call;
     private final StoreAccess user;
     private final KvStateMachine state;
-    private final NodeConfig config;
+    private final RaftNode node;
+
+    /** The end of the log when the gateway started. */
+    private final long startIndex;
+
     private final StoreScans scans;
     private final BlockingCalls executor;
-    private final MessageDigest hash;
+    private final MessageDigest hash = DatabaseExport.newHash();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
     private boolean isRequested;
+    private volatile boolean isNewest;
     private @Nullable ScratchFile file;
     private long offset;
 
@@ -45,24 +56,32 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
      * @param user access to the store, with the rights of the client
      * @param executor runs short blocking tasks
      */
-    SnapshotStream(
+    private SnapshotStream(
             final ApiCall<SnapshotResponse> call,
             final StoreAccess user,
             final KvStateMachine state,
-            final NodeConfig config,
+            final RaftNode node,
+            final long startIndex,
             final StoreScans scans,
             final BlockingCalls executor) {
         this.call = call;
         this.user = user;
         this.state = state;
-        this.config = config;
+        this.node = node;
+        this.startIndex = startIndex;
         this.scans = scans;
         this.executor = executor;
-        try {
-            hash = MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although Java requires it", e);
-        }
+    }
+
+    /** Returns the handler of the method. Called when the gateway starts. */
+    static Function<ApiCall<SnapshotResponse>, ApiCall.Listener<SnapshotRequest>> handler(
+            final RaftNode node,
+            final StoreAccess store,
+            final KvStateMachine state,
+            final StoreScans scans,
+            final BlockingCalls executor) {
+        final long startIndex = node.status().lastIndex();
+        return call -> new SnapshotStream(call, store.as(call.token()), state, node, startIndex, scans, executor);
     }
 
     @Override
@@ -70,11 +89,36 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         isRequested = true;
         final CompletionStage<Status> ended = end;
         ended.exceptionally(EtcdError::statusOf).thenAccept(this::finish);
-        // Check that the user has the role root: only a root user can read all rights.
-        scans.start(executor.submit(() -> AuthService.users(user).read()), end, this::export);
+        // Prefer the newest state. Without a majority, this node's state is the best that is left.
+        final CompletableFuture<Boolean> isNewest = user.catchUp()
+                .handle((done, failure) -> failure == null)
+                .completeOnTimeout(false, MAJORITY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        scans.start(isNewest.thenCompose(this::check), end, this::export);
+    }
+
+    private CompletableFuture<?> check(final boolean isNewest) {
+        final NodeStatus status = node.status();
+        if (!isNewest && status.appliedIndex() < Math.min(startIndex, status.lastIndex())) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(
+                            "balsa: this node has not applied its log since its start, so a snapshot would lack writes: appliedIndex="
+                                    + status.appliedIndex() + ", lastIndex=" + status.lastIndex()
+                                    + "; wait for a leader, ask another node, or use scripts/backup recover")
+                    .asRuntimeException();
+        }
+        this.isNewest = isNewest;
+        // Only a user with the role root can read all rights.
+        return executor.submit(() -> AuthService.users(user, ReadMode.LOCAL).read());
     }
 
     private void export() throws IOException {
+        if (!isNewest) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "a snapshot for etcd may lack the newest writes, because no majority has answered: revision="
+                            + state.revision());
+        }
+        final NodeConfig config = node.config();
         final List<Path> folders = List.of(Path.of(System.getProperty("java.io.tmpdir")), config.dataDirectory());
         final long spareBytes = (long) SPARE_SEGMENTS * config.get(NodeSetting.SEGMENT_BYTES);
         send(DatabaseExport.write(user, folders, spareBytes));

@@ -24,9 +24,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -67,6 +69,25 @@ final class SnapshotTest {
         // The other two keys say where the history starts.
         final int keys = TRANSACTIONS * KEYS_PER_TRANSACTION + 2;
         assertThat(status).contains("\"revision\":" + (TRANSACTIONS + 1), "\"totalKey\":" + keys);
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldExportWithoutAMajorityUnlessTheLogIsNotApplied() {
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
+        try (GatewayNode node = nodes.get(0);
+                ApiClient client = new ApiClient(node.port())) {
+            client.kv().txn(puts(0));
+            final List<SnapshotResponse> expected = new ArrayList<>();
+            client.snapshot().forEachRemaining(expected::add);
+            nodes.get(1).close();
+
+            assertThat(client.snapshot()).toIterable().containsExactlyElementsOf(expected);
+        }
+        try (GatewayNode node = nodes.get(0).restart(new Properties());
+                ApiClient client = new ApiClient(node.port())) {
+            assertThatThrownBy(() -> client.snapshot().next()).hasMessageContaining("backup recover");
+        }
     }
 
     /** The node has a heap of 128 MiB, and ends if that is not enough. */

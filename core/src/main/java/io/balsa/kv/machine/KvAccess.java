@@ -251,7 +251,9 @@ public final class KvAccess {
         response.buffer()
                 .putInt(
                         at + KvPasswordKeys.SALT_LENGTH,
-                        password == null ? KvPasswordKeys.DEFAULT_ITERATIONS : password.iterations(),
+                        password == null
+                                ? callers.plausibleIterations(salt[KvPasswordKeys.SALT_LENGTH])
+                                : password.iterations(),
                         ByteOrder.BIG_ENDIAN);
         response.length(at + KvPasswordKeys.SALT_LENGTH + Integer.BYTES);
     }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class KvCallers {
     private final KvRights rights;
     private final long version;
     private final KvTokens tokens;
+    private final int[] iterations;
 
     private final Map<String, byte[]> gatewayTokens = new HashMap<>();
     private final Map<ByteBuffer, String> gatewayUsers = new HashMap<>();
@@ -39,6 +41,12 @@ public final class KvCallers {
         this.rights = rights;
         this.version = version;
         this.tokens = tokens;
+        iterations = rights.users().values().stream()
+                .map(KvRights.User::password)
+                .filter(Objects::nonNull)
+                .mapToInt(KvPassword::iterations)
+                .distinct()
+                .toArray();
         if (secret.length > 0) {
             rights.users().forEach((name, user) -> addGatewayToken(secret, name, user.password()));
         }
@@ -159,6 +167,13 @@ public final class KvCallers {
                 provenUser(command, body, bodyLength) != null ? KvStatus.OK : KvStatus.WRONG_PASSWORD;
             default -> isUser(certified) ? KvStatus.OK : KvStatus.USER_REQUIRED;
         };
+    }
+
+    /** Returns the iterations to report for an unknown user. A fixed number would reveal the users that were imported from etcd. */
+    int plausibleIterations(final byte random) {
+        return iterations.length == 0
+                ? KvPasswordKeys.DEFAULT_ITERATIONS
+                : iterations[Math.floorMod(random, iterations.length)];
     }
 
     boolean isUser(final String name) {

@@ -2,6 +2,7 @@ package io.balsa.kv.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.kv.EtcdFormats;
 import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRights;
 import java.nio.ByteBuffer;
@@ -62,7 +63,9 @@ public final class KvLogins {
      */
     public static KvPassword password(final KvRights rights, final String name, final String password) {
         final KvPassword old = passwordOf(rights, name);
-        return old != null && KvPasswordKeys.accepts(old, KvPasswordKeys.key(password, old.salt(), old.iterations()))
+        return old != null
+                        && (old.iterations() > 0 || EtcdFormats.find().isPresent())
+                        && KvPasswordKeys.accepts(old, KvPasswordKeys.key(password, old.salt(), old.iterations()))
                 ? old
                 : KvPassword.of(password);
     }

@@ -1,8 +1,10 @@
 package io.balsa.kv.protocol;
 
+import io.balsa.kv.EtcdFormats;
 import io.balsa.kv.KvPassword;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -22,7 +24,15 @@ public final class KvPasswordKeys {
         return MessageDigest.isEqual(password.verifier(), hash(key));
     }
 
-    public static byte[] key(final String password, final byte[] salt, final int iterations) {
+    /** Derives the key. This is slow on purpose, so a state machine must never call it. */
+    public static byte[] key(final String password, final byte[] stored, final int iterations) {
+        final byte[] salt = Arrays.copyOf(stored, SALT_LENGTH);
+        if (iterations < 0) {
+            return EtcdFormats.find()
+                    .orElseThrow(() -> new IllegalStateException("a password that was imported from etcd needs bcrypt;"
+                            + " add balsa-etcd to the class path, or give the user a new password"))
+                    .passwordKey(password, salt, -iterations);
+        }
         // Append a newline, because the key derivation does not accept an empty password.
         final char[] characters = (password + '\n').toCharArray();
         try {

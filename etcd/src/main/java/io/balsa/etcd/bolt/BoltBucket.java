@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  * <p>Threading: one thread. Ownership: arrays must not change before the bucket is finished.
  */
 public final class BoltBucket {
-    private static final int ELEMENT_LENGTH = 16;
+    static final int ELEMENT_LENGTH = 16;
     private static final int IS_BUCKET = 1;
     private static final int LEAST_CHILDREN = 2;
 

@@ -19,9 +19,9 @@ public final class BoltFile {
 
     private static final int META = 4;
     private static final int FREE_PAGES = 16;
-    private static final int META_LENGTH = 56;
-    private static final int MAGIC = 0xED0CDAED;
-    private static final int VERSION = 2;
+    static final int META_LENGTH = 56;
+    static final int MAGIC = 0xED0CDAED;
+    static final int VERSION = 2;
     private static final long FREE_PAGES_ID = 2;
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -60,7 +60,7 @@ public final class BoltFile {
         }
     }
 
-    private static long checksum(final ByteBuffer page) {
+    static long checksum(final ByteBuffer page) {
         long hash = FNV_OFFSET;
         for (int i = 0; i < META_LENGTH; i++) {
             hash = (hash ^ (page.get(PAGE_HEADER_LENGTH + i) & 0xFF)) * FNV_PRIME;

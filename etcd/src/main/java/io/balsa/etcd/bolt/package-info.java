@@ -1,6 +1,6 @@
 /**
- * Writes files of bbolt, the database in which etcd stores its data. The files have version 2 of its format.
- * {@link io.balsa.etcd.bolt.EntrySorter} brings entries into the order that a bucket needs.
+ * Reads and writes files of bbolt, the database in which etcd stores its data. The files have version 2 of its format.
+ * {@link io.balsa.etcd.bolt.EntrySorter} brings entries into the order that a bucket needs. A written file has this layout:
  *
  * <pre>
  *   page 0, 1   meta pages: where the buckets are, and how many pages there are

@@ -57,8 +57,9 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
-    private static final String SOURCE = "A backup file or an archive."
-            + " For an archive, give the folder from the setting archive.dir, or one node's folder inside it.";
+    private static final String SOURCE =
+            "A backup file, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
+                    + " For an archive, give the folder from the setting archive.dir, or one node's folder inside it.";
 
     private final InputStream in;
     private final PrintStream out;
@@ -220,6 +221,12 @@ public final class BackupProgram {
             description = "Check a whole backup or archive, and describe it. For an archive, list the time ranges"
                     + " that it covers. A gap between these ranges counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
+        if (EtcdBackup.isOfEtcd(source)) {
+            try (EtcdBackup etcd = new EtcdBackup(disk, absolute(source), ANY_CLUSTER, progress())) {
+                out.println(asJson ? Json.line(etcd.json()) : "whole: " + etcd.description());
+            }
+            return CommandLine.ExitCode.OK;
+        }
         if (!Files.isDirectory(source)) {
             print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));
             return CommandLine.ExitCode.OK;
@@ -283,21 +290,45 @@ public final class BackupProgram {
                             absolute(source),
                             clusterId,
                             spec.commandLine().getErr())
-                    .withBackup(time, index, place, backup -> restore(backup, target, clusterId, size, bump));
+                    .withBackup(
+                            time,
+                            index,
+                            place,
+                            backup -> restore(backup, target, clusterId, size, bump, RevisionBump.WARNING));
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
             throw new IllegalArgumentException("a backup contains the state of only one point in time: file=" + file
                     + "; leave out --at and --at-index, or restore from an archive (setting archive.dir)");
         }
-        return restore(file, target, clusterId, size, bump);
+        if (!EtcdBackup.isOfEtcd(file)) {
+            return restore(file, target, clusterId, size, bump, RevisionBump.WARNING);
+        }
+        return TemporaryBackup.with(
+                disk,
+                ClusterRestore.requirePlace(disk, target, size),
+                ".importing",
+                backup -> convert(file, backup, clusterId),
+                backup -> restore(backup, target, clusterId, size, bump, EtcdBackup.WARNING));
+    }
+
+    private void convert(final Path file, final Path backup, final long clusterId) {
+        try (EtcdBackup etcd = new EtcdBackup(disk, file, clusterId, progress())) {
+            spec.commandLine().getErr().println("importing: " + etcd.description());
+            etcd.write(backup);
+        }
     }
 
     private int restore(
-            final Path backup, final Path target, final long clusterId, final int size, final RevisionBump bump) {
+            final Path backup,
+            final Path target,
+            final long clusterId,
+            final int size,
+            final RevisionBump bump,
+            final String warning) {
         if (!bump.isWanted()) {
             final int exitCode = createCluster(backup, target, clusterId, size);
-            spec.commandLine().getErr().println(RevisionBump.WARNING);
+            spec.commandLine().getErr().println(warning);
             return exitCode;
         }
         final Path place = ClusterRestore.requirePlace(disk, target, size);

@@ -9,7 +9,6 @@ import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.NodeRestore;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +28,6 @@ import java.util.stream.Stream;
  */
 final class ClusterRestore {
     private static final String UNFINISHED = ".restoring";
-    /** Identifies a database of etcd. It follows the header of the first page. */
-    private static final int ETCD_MAGIC = 0xED0C_DAED;
-
-    private static final int ETCD_MAGIC_OFFSET = 16;
 
     private ClusterRestore() {}
 
@@ -111,26 +106,11 @@ final class ClusterRestore {
         try {
             return SnapshotCopy.verify(disk, backup, progress);
         } catch (final StorageException e) {
-            if (isOfEtcd(backup)) {
-                throw new ClusterException(
-                        "the file is a snapshot in etcd's format, which Balsa cannot restore: file=" + backup
-                                + "; use a file from scripts/backup create, or restore this one with etcd",
-                        e);
-            }
+
             throw e.isDamage()
                     ? new ClusterException(
                             e.finding() + "; use another backup, or unpack this one if it is compressed", e)
                     : e;
-        }
-    }
-
-    private static boolean isOfEtcd(final Path file) {
-        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
-            in.skipNBytes(ETCD_MAGIC_OFFSET);
-            return Integer.reverseBytes(in.readInt()) == ETCD_MAGIC;
-        } catch (final IOException e) {
-            // The caller reports why the file is not a backup.
-            return false;
         }
     }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
  * and ids of leases are log indexes. So both the revision and the log index are raised. The result depends only on the backup and the option.
  */
 final class RevisionBump {
-    private static final long ADVISED = 1_000_000_000_000L;
+    static final long ADVISED = 1_000_000_000_000L;
     /** Leaves room below 2^53. Many readers of JSON round larger numbers. */
     private static final long MOST = 1_000 * ADVISED;
 

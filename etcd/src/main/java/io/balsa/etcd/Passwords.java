@@ -1,0 +1,84 @@
+package io.balsa.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.IllegalBCryptFormatException;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRights;
+import io.balsa.kv.protocol.KvLogins;
+import io.balsa.kv.protocol.KvPasswordKeys;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets passwords move between etcd and the store. etcd keeps a bcrypt hash of each password. The store keeps the text of that hash after the
+ * salt of a {@link KvPassword}, where earlier releases ignore and preserve it.
+ *
+ * <p>Only the hash of an imported password is known, so that hash is also the key that a client sends.
+ *
+ * <p>Threading: any thread that may block.
+ */
+final class Passwords {
+    /** The default of etcd. */
+    private static final int COST = 10;
+
+    /** bcrypt ignores further bytes. */
+    private static final int MAX_LENGTH = 72;
+
+    private static final BCrypt.Version VERSION = BCrypt.Version.VERSION_2A;
+    private static final BCrypt.Hasher HASHER = BCrypt.with(VERSION, LongPasswordStrategies.none());
+
+    private Passwords() {}
+
+    /** Returns the data for a hash of etcd, or null if the hash is empty. Throws {@link IllegalArgumentException} if it is invalid. */
+    static @Nullable KvPassword imported(final byte[] hash) {
+        if (hash.length == 0) {
+            return null;
+        }
+        try {
+            final BCrypt.HashData parts = VERSION.parser.parse(hash);
+            return withHash(new KvPassword(parts.rawSalt, -parts.cost, KvPasswordKeys.hash(key(parts))), hash);
+        } catch (final IllegalBCryptFormatException | RuntimeException e) {
+            throw new IllegalArgumentException("a password is not a bcrypt hash", e);
+        }
+    }
+
+    /** Returns the hash for etcd. It is empty if there is no password, or if one of Balsa's own clients has set it. */
+    static byte[] exported(final @Nullable KvPassword password) {
+        return password == null || password.salt().length <= KvPasswordKeys.SALT_LENGTH
+                ? new byte[0]
+                : Arrays.copyOfRange(password.salt(), KvPasswordKeys.SALT_LENGTH, password.salt().length);
+    }
+
+    /** Like {@link KvLogins#password}, but the result can be {@link #exported}. */
+    static KvPassword of(final KvRights rights, final String user, final String text) {
+        final KvPassword password = KvLogins.password(rights, user, text);
+        return exported(password).length > 0 ? password : withHash(password, HASHER.hash(COST, bytes(text)));
+    }
+
+    static byte[] key(final String text, final byte[] salt, final int cost) {
+        return key(HASHER.hashRaw(cost, salt, bytes(text)));
+    }
+
+    private static byte[] key(final BCrypt.HashData parts) {
+        return KvPasswordKeys.hash(parts.rawHash);
+    }
+
+    private static byte[] bytes(final String text) {
+        final byte[] all = text.getBytes(UTF_8);
+        return Arrays.copyOf(all, Math.min(all.length, MAX_LENGTH));
+    }
+
+    private static KvPassword withHash(final KvPassword password, final byte[] hash) {
+        return new KvPassword(
+                ByteBuffer.allocate(password.salt().length + hash.length)
+                        .put(password.salt())
+                        .put(hash)
+                        .array(),
+                password.iterations(),
+                password.verifier());
+    }
+}
