@@ -124,6 +124,11 @@ public final class DataDirectory implements AutoCloseable {
         return identity;
     }
 
+    /** Returns the stored first members. The first release did not store them. */
+    public int[] firstMembers() throws IOException {
+        return IdentityFile.read(disk, path).firstMembers();
+    }
+
     /** Returns the directory. */
     public Path path() {
         return path;

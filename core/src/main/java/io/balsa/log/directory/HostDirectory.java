@@ -15,6 +15,7 @@ import org.agrona.CloseHelper;
  *   LOCK, addresses   as in format 1
  *   node.id           the owner, and the number of loops
  *   loops/N/log/      the shared log of loop N: manifest and segments, see {@link io.balsa.log.shared}
+ *   loops/N/damaged-n/  the log before repair number n
  *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has one of them
  * </pre>
  *
@@ -72,6 +73,7 @@ public final class HostDirectory implements AutoCloseable {
                 throw DataDirectory.otherKind(path, found.isWitness());
             }
             found.finishConversion();
+            found.finishRepairs();
             return found;
         }
         asked.write(false);

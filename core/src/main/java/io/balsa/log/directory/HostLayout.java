@@ -81,8 +81,36 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         disk.syncWayTo(directory);
     }
 
+    /** Returns where a repair writes the new log. */
+    public Path repairedLogOf(final int loop) {
+        return logOf(loop).resolveSibling("repaired");
+    }
+
+    /** Switches to the complete, repaired log. Returns the new folder of the damaged one. */
+    public Path useRepairedLog(final int loop) throws IOException {
+        Path damaged = logOf(loop);
+        for (int number = 1; disk.exists(damaged); number++) {
+            damaged = logOf(loop).resolveSibling(LogRepair.DAMAGED + number);
+        }
+        disk.rename(logOf(loop), damaged);
+        finishRepairs();
+        return damaged;
+    }
+
+    /** Does the second rename of {@link #useRepairedLog}, also after a crash. */
+    void finishRepairs() throws IOException {
+        for (int loop = 0; loop < loopCount; loop++) {
+            if (!disk.exists(logOf(loop)) && disk.exists(repairedLogOf(loop))) {
+                disk.rename(repairedLogOf(loop), logOf(loop));
+            }
+            if (disk.exists(logOf(loop))) {
+                disk.syncWayTo(logOf(loop));
+            }
+        }
+    }
+
     /** Moves the folders of a converted node to group 0, and deletes its other files. The hard state goes last, and marks this work. */
-    public void finishConversion() throws IOException {
+    void finishConversion() throws IOException {
         if (!disk.exists(StateFile.HARD_STATE.pathIn(path))) {
             return;
         }
@@ -91,7 +119,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         // This also makes the new node.id durable, before any file of format 1 changes.
         disk.syncWayTo(group);
         for (final String name : GROUP_FOLDERS) {
-            if (disk.exists(path.resolve(name)) && !disk.exists(group.resolve(name))) {
+            if (disk.exists(path.resolve(name))) {
                 disk.rename(path.resolve(name), group.resolve(name));
             }
         }

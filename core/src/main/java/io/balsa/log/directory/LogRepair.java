@@ -205,7 +205,8 @@ public final class LogRepair {
                 : "offset=" + damage.offset() + ", expected=" + damage.expected() + ", found=" + damage.found();
     }
 
-    private static void refuseWhatIsNoDamage(final List<SegmentReport> segments) {
+    /** Throws if an intact segment belongs to another node or version. */
+    public static void refuseWhatIsNoDamage(final List<SegmentReport> segments) {
         for (final SegmentReport segment : segments) {
             final FoundDamage damage = segment.damage();
             if (damage != null && !damage.repairable()) {

@@ -101,7 +101,7 @@ public final class LogSalvage implements EntryConsumer {
     }
 
     /** Passes the header and all valid entries of a file to the consumers. Returns the number of bytes read. */
-    static long scan(
+    public static long scan(
             final Disk disk, final Path file, final Consumer<StoredRecord> headers, final EntryConsumer entries) {
         try (DiskFile opened = new SalvagedFile(disk.openToRead(file));
                 SegmentImage image = new SegmentImage()) {

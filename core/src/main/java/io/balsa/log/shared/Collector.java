@@ -94,11 +94,20 @@ final class Collector {
             if (asked.isEmpty()
                     || nowNs - startNs > (isFull ? FULL_WAIT_NS : WAIT_NS)
                     || writer.writtenBytes() - writtenBytes > budgetBytes / 2) {
+                enter(!wasFull || doCopiesFit() ? Phase.COPY : Phase.IDLE);
                 asked.clear();
                 copiedBytes = 0;
-                enter(Phase.COPY);
             }
         }
+    }
+
+    /** Copies that free no segment would waste the last room. A later round would then lack it. */
+    private boolean doCopiesFit() {
+        long bytes = 0;
+        for (final StoredGroup group : asked) {
+            bytes += hasOldStart(group) ? (lastOldIndex(group) - group.baseIndex) * group.bytesPerEntry() : 0;
+        }
+        return bytes == 0 || (bytes < config.log().segmentBytes() / 2 && !log.isFull(writer.roomForCopy((int) bytes)));
     }
 
     private void measure() {
@@ -211,7 +220,7 @@ final class Collector {
             leftBytes -= LOOK_BYTES;
             if (isOld(group, nextIndex)) {
                 reader.read(group, nextIndex, 1, 1);
-                if (!hasRoom(writer.roomForCopy(reader.length()))) {
+                if (!hasRoom(wasFull ? writer.roomForCopy(reader.length()) : writer.roomForEntries(reader.length()))) {
                     return false;
                 }
                 writer.copy(group, reader.frames(), 0, reader.length());

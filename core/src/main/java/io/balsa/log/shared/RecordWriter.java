@@ -203,13 +203,17 @@ final class RecordWriter {
         return bytes + runLength + voteReserveBytes;
     }
 
-    /** Returns whether new entries leave room for votes, and for the copies that free an old segment. */
+    /** Returns the room that new entries need. They must also leave room for the copies that free a segment on a full disk. */
+    int roomForEntries(final int bytes) {
+        return roomForCopy(bytes) + copyReserveBytes;
+    }
+
     boolean canTake(final int bytes) {
-        return !hasTooManyRecords() && log.canTake(roomForCopy(bytes) + copyReserveBytes);
+        return !hasTooManyRecords() && log.canTake(roomForEntries(bytes));
     }
 
     boolean isBusy(final int bytes) {
-        return log.isBusy(roomForCopy(bytes) + copyReserveBytes);
+        return log.isBusy(roomForEntries(bytes));
     }
 
     String whyNoRoom() {

@@ -143,7 +143,7 @@ public final class SharedLog implements LoopStorage {
 
     /** Returns false if the disk is too full for a new group. */
     public boolean canCreate() {
-        return writer.isBusy(Records.STATE_BYTES) || writer.canTake(Records.STATE_BYTES);
+        return writer.whyNoRoom().isEmpty();
     }
 
     /** Creates a group with an empty log. */
@@ -241,6 +241,11 @@ return collector.doWork() + syncs.flush();
         if (nowNs - peerIndexesNs >= PEER_INDEXES_NS && writer.writePeerIndexes(PEER_INDEXES_PER_TICK)) {
             peerIndexesNs = nowNs;
         }
+    }
+
+    /** Returns whether records wait in memory for the sync thread. */
+    boolean isBehind() {
+        return parts.log().isBehind();
     }
 
     /** Syncs on this thread, while the sync thread does not run. */

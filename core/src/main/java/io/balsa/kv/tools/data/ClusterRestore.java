@@ -126,7 +126,7 @@ final class ClusterRestore {
         }
     }
 
-    private static boolean isMountPoint(final Path folder) {
+    static boolean isMountPoint(final Path folder) {
         try {
             final Path parent = folder.getParent();
             return parent == null || !Files.getFileStore(folder).equals(Files.getFileStore(parent));

@@ -55,16 +55,17 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
         add(problems, directory.hardStateDamage());
         add(problems, directory.catchUpDamage());
         problems.addAll(directory.otherDamage());
-        final LogInspection log = directory.log();
-        add(problems, log.manifestDamage());
-        for (final SegmentReport segment : log.segments()) {
-            add(problems, problemOf(segment));
-        }
+        addProblems(problems, directory.log());
         for (final SnapshotReport snapshot : snapshots) {
             add(problems, snapshot.damage());
         }
         add(problems, gap());
         return problems;
+    }
+
+    static void addProblems(final List<String> problems, final LogInspection log) {
+        add(problems, log.manifestDamage());
+        log.segments().forEach(segment -> add(problems, problemOf(segment)));
     }
 
     /** Returns a problem that would prevent a start even after a repair of the log. Returns null if there is no such problem. */
@@ -94,7 +95,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
                 disk, directory, DirectoryInspector.identityOf(disk, directory), bytes -> {}));
     }
 
-    private static NewestSnapshot newestOf(final List<SnapshotReport> snapshots) {
+    static NewestSnapshot newestOf(final List<SnapshotReport> snapshots) {
         NewestSnapshot newest = NewestSnapshot.NONE;
         for (final SnapshotReport snapshot : snapshots) {
             final SnapshotFile file = snapshot.found();
@@ -119,7 +120,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
                         .getMessage();
     }
 
-    private static void add(final List<String> problems, final @Nullable String problem) {
+    static void add(final List<String> problems, final @Nullable String problem) {
         if (problem != null) {
             problems.add(problem);
         }

@@ -88,7 +88,7 @@ final class DataReportText {
         return table.lines();
     }
 
-    private static List<String> segments(final List<SegmentReport> segments) {
+    static List<String> segments(final List<SegmentReport> segments) {
         final TextTable table = new TextTable(
                 List.of("segment", "state", "first", "last", "terms", "used", "bytes", "damage at"),
                 Set.of("first", "last", "terms", "used", "bytes", "damage at"));

@@ -6,6 +6,8 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.Disk;
 import io.balsa.log.directory.LogInspector;
+import io.balsa.log.shared.GroupSummary;
+import io.balsa.log.shared.StoredLog;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
@@ -62,6 +64,13 @@ final class EntryDump {
                 return;
             }
         }
+    }
+
+    /** Prints entries of a group in a shared log. */
+    void print(final StoredLog log, final GroupSummary group, final long fromIndex, final long toIndex) {
+        printHeadings();
+        final long first = Math.max(fromIndex, group.baseIndex() + 1);
+        log.forEachEntry(group, first, first + Math.min(limit, toIndex - first), this::onEntry);
     }
 
     /** Prints entries from one node's folder in an archive. Skips gaps and damaged parts. */

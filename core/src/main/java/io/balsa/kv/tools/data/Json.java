@@ -14,6 +14,7 @@ import io.balsa.log.format.SegmentReport.FoundDamage;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReport;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Formats the output of the tools as JSON. Later versions may add fields, but never rename or remove one.
@@ -42,12 +43,7 @@ final class Json {
     /** Returns a report as a JSON object. */
     static ObjectNode of(final DataReport report) {
         final DirectoryInspection directory = report.directory();
-        final ObjectNode node = object();
-        node.put("directory", directory.path().toString());
-        node.put("sound", report.problems().isEmpty());
-        final ArrayNode problems = node.putArray("problems");
-        report.problems().forEach(problems::add);
-        putIdentity(node, directory.identity());
+        final ObjectNode node = of(directory.path(), report.problems(), directory.identity());
         final ArrayNode slots = node.putArray("hardState");
         for (final HardStateSlot slot : directory.hardState()) {
             if (slot == null) {
@@ -63,6 +59,14 @@ final class Json {
         final ArrayNode snapshots = node.putArray("snapshots");
         report.snapshots().forEach(snapshot -> put(snapshots.addObject(), snapshot));
         put(node.putObject("log"), directory.log());
+        return node;
+    }
+
+    /** Returns the fields that the reports of both formats have. */
+    static ObjectNode of(final Path directory, final List<String> problems, final StorageIdentity identity) {
+        final ObjectNode node = object().put("directory", directory.toString()).put("sound", problems.isEmpty());
+        problems.forEach(node.putArray("problems")::add);
+        putIdentity(node, identity);
         return node;
     }
 
@@ -99,7 +103,7 @@ final class Json {
                 .put("incarnation", Long.toHexString(identity.incarnation()));
     }
 
-    private static void put(final ObjectNode node, final SnapshotReport report) {
+    static void put(final ObjectNode node, final SnapshotReport report) {
         node.put("file", report.file().toString()).put("whole", report.isWhole());
         final SnapshotFile file = report.found();
         if (file != null) {
@@ -107,7 +111,7 @@ final class Json {
         }
     }
 
-    private static void put(final ObjectNode node, final LogInspection log) {
+    static void put(final ObjectNode node, final LogInspection log) {
         node.put("markerWhole", log.manifestDamage() == null)
                 .put("baseIndex", log.baseIndex())
                 .put("baseTerm", log.baseTerm())

@@ -4,20 +4,26 @@ import io.balsa.archive.ArchiveCheck;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
 import io.balsa.backup.LogHistory;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.HostLayout;
 import io.balsa.log.directory.LogRepair;
 import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.format.LogConfig;
+import io.balsa.log.shared.LogRewrites;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -61,6 +67,9 @@ public final class LogProgram {
             description = "Print a JSON object. The commands 'dump' and 'who' print one object per line.")
     private boolean asJson;
 
+    @Option(names = "--group", paramLabel = "ID", scope = ScopeType.INHERIT, description = "One group in the directory of a host.")
+    private @Nullable Integer groupId;
+
     private LogProgram(final PrintStream out, final NanoClock clock) {
         this.out = out;
         this.clock = clock;
@@ -77,6 +86,10 @@ public final class LogProgram {
 
     @Command(description = "Show identity, term, vote, snapshots and log segments.")
     int inspect(@Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory) {
+        final HostCommands host = hostAt(directory);
+        if (host != null) {
+            return host.report(true);
+        }
         final DataReport report = read(directory);
         if (asJson) {
             out.println(Json.line(Json.of(report)));
@@ -89,6 +102,10 @@ public final class LogProgram {
 
     @Command(description = "Verify all checksums of the log and the snapshots, and say how to handle damage.")
     int verify(@Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory) {
+        final HostCommands host = hostAt(directory);
+        if (host != null) {
+            return host.report(false);
+        }
         final DataReport report = read(directory);
         if (asJson) {
             out.println(Json.line(Json.of(report)));
@@ -131,9 +148,12 @@ public final class LogProgram {
                     + ", --limit=" + limit + "; use at least 1 for each; --to must not be below --from");
         }
         final EntryDump dump = new EntryDump(out, asJson, limit);
+        final HostCommands host = hostAt(directory);
         final int exitCode = readLog(
                 directory,
-                data -> dump.print(disk, data, fromIndex, toIndex),
+                data -> {
+ if (host == null) { dump.print(disk, data, fromIndex, toIndex); } else { host.withGroup((log, group) -> dump.print(log, group, fromIndex, toIndex)); }
+ },
                 archive -> dump.printArchived(disk, archive.fullestNode().folder(), fromIndex, toIndex));
         printNote(dump.hasMore() ? "there are more entries; print them with --from or --limit" : null);
         return exitCode;
@@ -184,6 +204,10 @@ public final class LogProgram {
             @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
             @Option(names = "--dry-run", description = "Show what a repair would do, and change nothing.")
                     final boolean dryRun) {
+        final HostCommands host = hostAt(directory);
+        if (host != null) {
+            return host.repair(dryRun);
+        }
         final Path path = requireDirectory(directory);
         try (DataDirectory opened = DataDirectory.openExisting(disk, path, LogConfig.defaults())) {
             final DataReport report = DataReport.ofStopped(disk, path, newProgress());
@@ -200,6 +224,60 @@ public final class LogProgram {
             print(dryRun ? opened.previewRepair(snapshot) : opened.repairLog(snapshot), dryRun);
         }
         return CommandLine.ExitCode.OK;
+    }
+
+    @Command(
+            description = "Turn the data directory of a stopped RaftNode into that of a RaftHost with group 0. Needs space for a copy"
+                    + " of the log. After an interruption, run it again. Earlier releases cannot read the result.")
+    int convert(
+            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
+            @Option(names = "--first-members", paramLabel = "ID", split = ",",
+                            description = "The node ids with which the cluster began, if the directory does not store them.")
+                    final int @Nullable [] firstMembers) {
+        final Path path = requireDirectory(directory);
+        if (hostAt(path) == null) {
+            Stream.concat(Stream.of(Damage.LOG_DIRECTORY), HostLayout.GROUP_FOLDERS.stream()).map(path::resolve).forEach(LogProgram::requireMovable);
+        }
+        final int[] members = firstMembers == null ? new int[0] : IntStream.of(firstMembers).sorted().distinct().toArray();
+        if (members.length > 0 && (members[0] < 1 || members.length > Membership.MAX_MEMBERS)) {
+            throw new IllegalArgumentException("not the node ids of a cluster: --first-members=" + Arrays.toString(members));
+        }
+        LogRewrites.convert(disk, path, members, LogConfig.defaults(), newProgress());
+        out.println(asJson ? Json.line(Json.object().put("directory", path.toString()).put("group", 0))
+                : "converted: dir=" + path + "; start a RaftHost, which has the data as group 0");
+        return CommandLine.ExitCode.OK;
+    }
+
+    private static void requireMovable(final Path folder) {
+        if (Files.isSymbolicLink(folder) || (Files.exists(folder) && ClusterRestore.isMountPoint(folder))) {
+            throw new StorageException("a link or mount point cannot be moved: path=" + folder + "; replace it with a folder that has its content");
+        }
+    }
+
+    @Command(
+            description = "Copy the log and the snapshots of one --group of a host into a new data directory of a single node."
+                    + " The commands 'log who' and 'backup recover' read such a directory.")
+    int extract(
+            @Parameters(paramLabel = "DIR", description = "The host's data directory.") final Path directory,
+            @Option(names = "--to", required = true, paramLabel = "DIR", description = "The new directory.") final Path to) {
+        host(requireDirectory(directory)).extract(to.toAbsolutePath().normalize());
+        return CommandLine.ExitCode.OK;
+    }
+
+    /** Returns null if the directory does not belong to a host with many groups. */
+    private @Nullable HostCommands hostAt(final Path directory) {
+        final Path path = directory.toAbsolutePath().normalize();
+        if (HostLayout.isAt(disk, path)) {
+            return host(path);
+        }
+        if (groupId != null && groupId != 0) {
+            throw new IllegalArgumentException("not the data directory of a host with many groups: dir=" + path + "; leave out --group");
+        }
+        return null;
+    }
+
+    private HostCommands host(final Path path) {
+        return new HostCommands(HostLayout.read(disk, path), groupId, out, asJson, newProgress());
     }
 
     private void print(final LogRepair.Outcome outcome, final boolean dryRun) {
