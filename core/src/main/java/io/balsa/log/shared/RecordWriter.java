@@ -7,7 +7,6 @@ import io.balsa.log.segment.QueuedLog;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ final class RecordWriter {
     private final ForcedRecords forced;
     private final Records records = new Records();
     private final FrameChecksum checksum = new FrameChecksum();
-    private final ExpandableArrayBuffer state = new ExpandableArrayBuffer(Records.STATE_BYTES);
+    private final UnsafeBuffer state = new UnsafeBuffer(0, 0);
     private final Queue<StoredGroup> changed = new ArrayDeque<>();
     private final Queue<StoredGroup> withNewPeerIndex = new ArrayDeque<>();
     private final int mostRunBytes;

@@ -41,8 +41,12 @@ final class Records {
         buffer.putInt(at, buffer.getInt(at, EntryFrame.BYTE_ORDER) ^ (int) position, EntryFrame.BYTE_ORDER);
     }
 
-    /** Writes the payload of a state record, and returns its length. */
+    /** Writes the payload of a state record, and returns its length. A short buffer gets new memory. */
     int encode(final StoredGroup group, final MutableDirectBuffer payload) {
+        final int mostBytes = STATE_BYTES + (group.firstMembers.length + group.peers.length) * Long.BYTES;
+        if (payload.capacity() < mostBytes) {
+            payload.wrap(new byte[mostBytes]);
+        }
         payload.putInt(0, group.id, EntryFrame.BYTE_ORDER);
         final Origin origin = group.origin.origin();
         encoder.wrapAndApplyHeader(payload, CONTENT_OFFSET, headerEncoder)

@@ -98,13 +98,13 @@ class SharedLogTest {
         try (TestLog log = new TestLog(disk)) {
             final ReplicaStorage group = log.shared.create(2, MEMBERS);
             append(log.shared.create(1, MEMBERS).log(), 1, TEXT);
-            while (!group.log().isFull(TEXT.length())) {
+            for (int i = 0; i < 1_000; i++) {
                 if (group.log().canTake(TEXT.length())) {
                     append(group.log(), 1, TEXT);
                 }
                 log.run(1);
             }
-            log.run(100);
+            assertThat(group.log().isFull(TEXT.length())).isTrue();
             assertThat(log.shared.canCreate()).isFalse();
             assertThat(group.log().whyNoRoom()).isNotEmpty();
             group.state().store(2, 3);
