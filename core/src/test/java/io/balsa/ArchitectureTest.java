@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
-            entry("apply", List.of("client", "codec", "disk", "log", "snapshot", "statemachine")),
+            entry("apply", List.of("client", "codec", "disk", "log", "pool", "snapshot", "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
             entry(
                     "backup",
@@ -76,6 +76,7 @@ class ArchitectureTest {
             entry("monitoring", List.of()),
             // Only bytes: every rule about the messages is in consensus, where the explorer checks it.
             entry("network", List.of("codec", "link", "monitoring", "tls")),
+            entry("pool", List.of()),
             entry("snapshot", List.of("codec", "consensus", "disk")),
             entry("statemachine", List.of("snapshot")),
             entry("tls", List.of("disk", "monitoring")),
@@ -93,6 +94,7 @@ class ArchitectureTest {
                             "log",
                             "monitoring",
                             "network",
+                            "pool",
                             "snapshot",
                             "statemachine",
                             "tls")),

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Threading: one owner.
  */
-final class BandwidthBudget {
+public final class BandwidthBudget {
     private final long bytesPerTick;
     private long available;
 
@@ -21,7 +21,7 @@ final class BandwidthBudget {
      * @param bytesPerSecond bandwidth
      * @param tickNs time between ticks in nanoseconds, at least 1
      */
-    BandwidthBudget(final long bytesPerSecond, final long tickNs) {
+    public BandwidthBudget(final long bytesPerSecond, final long tickNs) {
         if (tickNs < 1) {
             throw new IllegalArgumentException("time between ticks must be positive: tickNs=" + tickNs + ", min=1");
         }
@@ -30,7 +30,8 @@ final class BandwidthBudget {
         available = bytesPerTick;
     }
 
-    void tick(final int ticks) {
+    /** Adds the bytes of the ticks that have passed. */
+    public void tick(final int ticks) {
         for (int i = 0; i < ticks && available < bytesPerTick; i++) {
             available = Math.min(bytesPerTick, available + bytesPerTick);
         }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -209,6 +210,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         if (!snapshot.equals(id) || isFileDeleted()) {
             close();
             try {
+                store.createDirectory();
                 keepLongestBeside(snapshot);
                 takeUp(snapshot);
             } catch (final IOException e) {
@@ -522,6 +524,13 @@ public final class SnapshotReceiver implements AutoCloseable {
             target.force();
             unforcedLength = 0;
         }
+    }
+
+    /** Frees the buffer of a closed receiver at once. The garbage collector would be too late for thousands of transfers. */
+    public void freeBuffer() {
+        chunk.wrap(0, 0);
+        BufferUtil.free(bytes);
+        bytes = ByteBuffer.allocate(0);
     }
 
     private void forgetParts() {

@@ -70,16 +70,23 @@ public final class SnapshotSender implements AutoCloseable {
 
     private final SnapshotStore store;
     private final BandwidthBudget budget;
+    private final boolean ownsBudget;
     private final long mostIdleTicks;
     private final long mostIdleTicksWithFiles;
     private final long mostIdleTicksOnSmallDisk;
     private final List<Request> requests = new ArrayList<>();
     private int turn;
 
-    /** Creates a sender for the snapshots in the store. */
+    /** Creates a sender for the snapshots in the store, with the whole bandwidth of its settings. */
     public SnapshotSender(final SnapshotStore store, final long tickNs) {
+        this(store, tickNs, null);
+    }
+
+    /** @param shared the bandwidth of several senders, whose ticks the caller counts; null if there is no other sender */
+    public SnapshotSender(final SnapshotStore store, final long tickNs, final @Nullable BandwidthBudget shared) {
         this.store = store;
-        budget = new BandwidthBudget(store.config().sendBytesPerSecond(), tickNs);
+        ownsBudget = shared == null;
+        budget = shared == null ? new BandwidthBudget(store.config().sendBytesPerSecond(), tickNs) : shared;
         mostIdleTicksWithFiles = MOST_IDLE_WITH_FILES_NS / tickNs;
         mostIdleTicks = MOST_IDLE_NS / tickNs;
         mostIdleTicksOnSmallDisk = MOST_IDLE_ON_SMALL_DISK_NS / tickNs;
@@ -90,7 +97,7 @@ public final class SnapshotSender implements AutoCloseable {
      * closed.
      */
     public void tick(final int ticks) {
-        budget.tick(ticks);
+        budget.tick(ownsBudget ? ticks : 0);
         for (int i = requests.size() - 1; i >= 0; i--) {
             final Request request = requests.get(i);
             request.idleTicks = request.isServed() ? request.idleTicks + ticks : 0;
@@ -224,6 +231,11 @@ public final class SnapshotSender implements AutoCloseable {
             requests.remove(request);
             request.reader.close();
         }
+    }
+
+    /** Returns whether a file is open for a node. */
+    public boolean hasReaders() {
+        return !requests.isEmpty();
     }
 
     /** Returns whether all requested parts were sent. */

@@ -91,16 +91,50 @@ public final class SnapshotStore {
     /** The readers of snapshots with files. Their folders are kept until they are closed. */
     private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
 
-    private SnapshotStore(
-            final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotConfig config)
-            throws IOException {
-        this.disk = disk;
+    private final Path root;
+
+    /** Whether the directory exists and is durable. */
+    private volatile boolean hasDirectory;
+
+    private SnapshotStore(final SnapshotDisk shared, final Path directory) {
         this.directory = directory;
-        this.owner = owner;
-        this.config = config;
-        roomToOverwrite = new RoomToOverwrite(disk.roomToOverwrite(directory), LEAST_BYTES_TO_OVERWRITE);
+        disk = shared.disk;
+        root = shared.root;
+        owner = shared.owner;
+        config = shared.config;
+        roomToOverwrite = shared.roomToOverwrite;
+        freeBytes = shared.freeBytes;
         folders = new SnapshotFolders(disk, directory);
-        freeBytes = disk.freeBytes(directory);
+    }
+
+    /** Returns the store of a group that has no directory yet. Does not access the disk before the first snapshot. */
+    public static SnapshotStore empty(final SnapshotDisk shared, final Path groupDirectory) {
+        return new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY));
+    }
+
+    /** Like {@link #open(Disk, Path, StorageIdentity, SnapshotConfig, long)} if the group has a directory, else like {@link #empty}. */
+    public static SnapshotStore open(final SnapshotDisk shared, final Path groupDirectory, final long logBaseIndex) {
+        final SnapshotStore store = empty(shared, groupDirectory);
+        try {
+            if (shared.disk.isDirectory(groupDirectory)) {
+                store.createDirectory();
+                store.recover(logBaseIndex);
+            }
+            return store;
+        } catch (final IOException e) {
+            throw StorageException.of("snapshots cannot be opened", store.directory, e);
+        }
+    }
+
+    /** Creates the directory if necessary, and makes it durable. A state machine on disk needs it before its first checkpoint. */
+    public void createDirectory() throws IOException {
+        if (!hasDirectory) {
+            disk.createDirectories(directory);
+            for (Path path = directory; path != null && path.startsWith(root); path = path.getParent()) {
+                disk.syncDirectory(path);
+            }
+            hasDirectory = true;
+        }
     }
 
     /**
@@ -127,7 +161,8 @@ public final class SnapshotStore {
             // snapshots must be durable before the log is compacted.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
-            final SnapshotStore store = new SnapshotStore(disk, directory, owner, config);
+            final SnapshotStore store = new SnapshotStore(new SnapshotDisk(disk, directory, owner, config), directory);
+            store.hasDirectory = true;
             store.recover(logBaseIndex);
             return store;
         } catch (final IOException e) {
@@ -306,6 +341,7 @@ public final class SnapshotStore {
 
     /** Creates the file for a new snapshot of this node. */
     DiskFile createFile(final SnapshotHead head) throws IOException {
+        createDirectory();
         deleteHidden();
         if (!isNewer(head.index())) {
             throw new IllegalArgumentException(
@@ -516,6 +552,9 @@ public final class SnapshotStore {
     }
 
     private void deleteAfter(final long index) {
+        if (!hasDirectory) {
+            return;
+        }
         retained =
                 retained.stream().filter(file -> file.head().index() <= index).toList();
         sufficientIndex = Math.min(sufficientIndex, newestIndex());
@@ -614,7 +653,7 @@ public final class SnapshotStore {
 
     /** Returns the files whose names end with the given suffix, oldest first. */
     List<Path> filesOf(final String suffix) throws IOException {
-        final List<Path> files = new ArrayList<>(disk.list(directory));
+        final List<Path> files = new ArrayList<>(hasDirectory ? disk.list(directory) : List.of());
         files.removeIf(file -> !nameOf(file).endsWith(suffix));
         files.sort(null);
         return files;

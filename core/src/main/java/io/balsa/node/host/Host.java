@@ -31,7 +31,7 @@ import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.settings.PartSettings;
-import io.balsa.node.snapshot.SnapshotChannel;
+import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import io.balsa.statemachine.DiskStateMachine;
@@ -71,6 +71,7 @@ public final class Host implements AutoCloseable {
     private final LogSyncAgent syncAgent;
     private final IdleStrategy syncIdleStrategy;
     private final @Nullable ApplyThread applyThread;
+    private final SnapshotThread snapshotThread;
     private final ClientPort clientPort;
     private final Replicas replicas;
     private final Replica replica;
@@ -99,6 +100,8 @@ public final class Host implements AutoCloseable {
             stageTimes = StageRecorder.of(config, clock);
             arrivals = environment.arrivals();
             replicas = new Replicas(config, clock, arrivals::wakeUp);
+            snapshotThread = new SnapshotThread(
+                    PartSettings.snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), clock, false);
             applyThread = PartSettings.hasApplyThread(config, service) ? newApplyThread() : null;
 
             final NodeStorage storage = closing(HostFiles.openNode(environment, config, this::onSynced));
@@ -170,7 +173,7 @@ public final class Host implements AutoCloseable {
         final List<ParkUntil> threads = new ArrayList<>(List.of(
                 syncAgent.idleStrategy(),
                 segmentAgent.idleStrategy(),
-                replica.parts().snapshots().idleStrategy(),
+                snapshotThread.idleStrategy(),
                 blockedCalls.idleStrategy()));
         if (applyThread != null) {
             threads.add(applyThread.idleStrategy());
@@ -207,7 +210,7 @@ public final class Host implements AutoCloseable {
                 environment::timeMs,
                 new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES)),
                 environment.nextRandom(),
-                new SnapshotChannel(arrivals::wakeUp),
+                snapshotThread,
                 addresses,
                 networkCounters,
                 stageTimes,
@@ -230,8 +233,7 @@ public final class Host implements AutoCloseable {
     }
 
     private Agent newDiskAgent(final ReplicaParts parts, final AddressFile addressFile) {
-        final List<Agent> agents =
-                new ArrayList<>(List.of(parts.snapshots().agent(), parts.peerIndexes(), addressFile, archive));
+        final List<Agent> agents = new ArrayList<>(List.of(snapshotThread, parts.peerIndexes(), addressFile, archive));
         if (!PartSettings.hasDiskThreads(config)) {
             agents.add(segmentAgent);
         }
@@ -298,6 +300,10 @@ public final class Host implements AutoCloseable {
     /** Returns null if the state machine runs in the duty cycle. */
     public @Nullable ApplyThread applyThread() {
         return applyThread;
+    }
+
+    SnapshotThread snapshotThread() {
+        return snapshotThread;
     }
 
     SegmentAgent segmentAgent() {

@@ -83,11 +83,7 @@ public final class HostRunner implements AutoCloseable {
                 ? new AgentRunner(host.segmentAgent().idleStrategy(), this::onError, null, host.segmentAgent())
                 : null;
         snapshotCycle = ownDiskThreads
-                ? new AgentRunner(
-                        host.replica().parts().snapshots().idleStrategy(),
-                        this::onSnapshotError,
-                        null,
-                        host.diskAgent())
+                ? new AgentRunner(host.snapshotThread().idleStrategy(), this::onSnapshotError, null, host.diskAgent())
                 : null;
         watchCycle = threaded
                 ? new AgentRunner(host.blockedCalls().idleStrategy(), this::onError, null, host.blockedCalls())

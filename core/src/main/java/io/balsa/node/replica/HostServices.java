@@ -4,7 +4,7 @@ import io.balsa.apply.ApplyThread;
 import io.balsa.client.EgressRing;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.replica.members.Addresses;
-import io.balsa.node.snapshot.SnapshotChannel;
+import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.StageRecorder;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
@@ -26,7 +26,7 @@ public record HostServices(
         LongSupplier timeMs,
         EgressRing replies,
         long gatewayId,
-        SnapshotChannel snapshots,
+        SnapshotThread snapshots,
         Addresses addresses,
         NetworkCounters networkCounters,
         StageRecorder stageTimes,

@@ -116,12 +116,11 @@ public final class ReplicaParts {
         try {
             recovery.restore(apply, raft.status());
             snapshots = new SnapshotWork(
-                    PartSettings.snapshotPolicy(config),
+                    host.snapshots(),
                     host.addresses()::nodeIds,
-                    host.clock(),
                     new LocalReplica(raft, log, origin, recovery.snapshots(), apply),
                     host.replies(),
-                    host.snapshots());
+                    schedule()::wakeUp);
             states = new StateComparison(config, host.clock(), raft, apply, counters);
         } catch (final RuntimeException | Error e) {
             apply.closeTimers();

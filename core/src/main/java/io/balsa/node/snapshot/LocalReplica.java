@@ -16,4 +16,9 @@ import io.balsa.snapshot.SnapshotStore;
  * @param store contains the snapshot files
  * @param apply owns the state
  */
-public record LocalReplica(Raft raft, ReplicaLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}
+public record LocalReplica(Raft raft, ReplicaLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {
+    /** Returns the index up to which the node has applied entries or installed a snapshot. */
+    long stateIndex() {
+        return Math.max(log.baseIndex(), apply.appliedIndex());
+    }
+}

@@ -94,6 +94,11 @@ public final class SnapshotAgent implements Agent {
         return opened == null ? 0 : opened.contentLength();
     }
 
+    /** Returns whether {@link #doWork} has a step to do. */
+    boolean hasSnapshot() {
+        return snapshot != null || offered.get() != null;
+    }
+
     /** Same as {@link #writtenBytes}, plus a share of the bytes that were read from a checkpoint. */
     long pacedBytes() {
         return writtenBytes() + (scan == null ? 0 : scan.readBytes() / READS_PER_WRITE);

@@ -6,6 +6,7 @@ import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotKeeper.Installation;
+import io.balsa.pool.Permits;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotId;
@@ -33,10 +34,11 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     private final Raft raft;
     private final SnapshotStore store;
-    private final SnapshotRing toTransfer;
-    private final SnapshotRing fromTransfer;
+    private final SnapshotQueue toTransfer;
+    private final SnapshotQueue fromTransfer;
     private final Runnable wakeTransfer;
-    private final SnapshotRing.Handler handler = this::onTransferMessage;
+    private final Permits.Ticket permit;
+    private final SnapshotQueue.Handler handler = this::onTransferMessage;
     private final SnapshotOffers offers = new SnapshotOffers();
 
     private @Nullable SnapshotPublisher peers;
@@ -45,16 +47,25 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     private IntConsumer onAwaited = leaderId -> {};
     private IntPredicate hasOtherLog = memberId -> false;
     /** Connected members that get no snapshots, because their release is too old to read them. */
-    private final IntHashSet tooOldIds = new IntHashSet();
+    private @Nullable IntHashSet tooOldIds;
+
+    private record Wanted(int from, SnapshotId id, long leastIndex, int discardCount) {}
+
+    /** The newest offer, while it waits for the permit to receive a snapshot. */
+    private @Nullable Wanted waiting;
+
+    private boolean hasUsedTransfer;
 
     private boolean isHeldUp;
 
     SnapshotExchange(
             final Raft raft,
             final SnapshotStore store,
-            final SnapshotRing toTransfer,
-            final SnapshotRing fromTransfer,
-            final Runnable wakeTransfer) {
+            final SnapshotQueue toTransfer,
+            final SnapshotQueue fromTransfer,
+            final Runnable wakeTransfer,
+            final Permits.Ticket permit) {
+        this.permit = permit;
         this.raft = raft;
         this.store = store;
         this.toTransfer = toTransfer;
@@ -91,8 +102,31 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         return !isHeldUp && !fromTransfer.isEmpty();
     }
 
+    /** Returns whether a message waits for a peer's queue, the log or the state. */
+    boolean isHeldUp() {
+        return isHeldUp;
+    }
+
+    boolean isReceiving() {
+        return waiting != null || offers.isOwing();
+    }
+
+    void close() {
+        permit.release();
+    }
+
+    private void startWaiting() {
+        final Wanted offer = waiting;
+        if (offer != null
+                && permit.tryTake()
+                && toTransfer(SnapshotQueue.Kind.RECEIVE, offer.from, offer.id, offer.leastIndex, offer.discardCount)) {
+            waiting = null;
+        }
+    }
+
     int doWork() {
         isHeldUp = false;
+        startWaiting();
         final int work = fromTransfer.poll(handler, BATCH);
         return work + offers.answer(publisher(), raft.term());
     }
@@ -135,13 +169,20 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         final boolean isTooOld = (hasFiles || commandVersion > 0)
                 && publisher().isConnected(peerId)
                 && !needed.isIn(publisher().version(peerId));
-        if (isTooOld && tooOldIds.add(peerId)) {
+        if (isTooOld && isFirstWithheld(peerId)) {
             SnapshotEvents.withheld(
                     raft.status().config().nodeId(),
                     peerId,
                     hasFiles ? "content=files of a state on disk" : "commandVersion=" + commandVersion);
         }
         return isTooOld;
+    }
+
+    private boolean isFirstWithheld(final int peerId) {
+        if (tooOldIds == null) {
+            tooOldIds = new IntHashSet();
+        }
+        return tooOldIds.add(peerId);
     }
 
     // ---- Messages from other nodes
@@ -155,15 +196,11 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         // This node may receive an older snapshot than the offered one. That is useful only if the older snapshot ends
         // after this node's commit index.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
-        if (verdict == SnapshotVerdict.WANTED
-                && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
+        if (verdict == SnapshotVerdict.WANTED) {
+            waiting = new Wanted(from, id, leastOfUse, store.discardCount());
             offers.addOpen(from, term, id.index());
-            return;
-        }
-        if (verdict != SnapshotVerdict.STALE) {
-            if (verdict == SnapshotVerdict.WANTED) {
-                raft.abandonSnapshot();
-            }
+            startWaiting();
+        } else if (verdict != SnapshotVerdict.STALE) {
             offers.addEnded(from, term, id.index(), verdict == SnapshotVerdict.UNNEEDED);
         }
     }
@@ -175,7 +212,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     @Override
     public void onSnapshotPull(final int from, final SnapshotId id, final int fromPart, final int partCount) {
-        toTransfer(SnapshotRing.Kind.PULL, from, id, fromPart, partCount);
+        toTransfer(SnapshotQueue.Kind.PULL, from, id, fromPart, partCount);
     }
 
     @Override
@@ -197,7 +234,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     @Override
     public void onSnapshotPartArriving(final int from) {
         if (!hasOtherLog.test(from)) {
-            toTransfer(SnapshotRing.Kind.ARRIVING, from, NO_SNAPSHOT, 0, 0);
+            toTransfer(SnapshotQueue.Kind.ARRIVING, from, NO_SNAPSHOT, 0, 0);
         }
     }
 
@@ -205,7 +242,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     public void onSnapshotGone(final int from, final SnapshotId id) {
         // The member lacks the requested snapshot, and proposes its newest one instead. Ignore that proposal if the
         // member has a different log.
-        toTransfer(SnapshotRing.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
+        toTransfer(SnapshotQueue.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
     }
 
     @Override
@@ -217,15 +254,19 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     @Override
     public void onPeerDisconnected(final int peerId) {
-        tooOldIds.remove(peerId);
+        if (tooOldIds != null) {
+            tooOldIds.remove(peerId);
+        }
         raft.onSnapshotLost(peerId);
-        toTransfer(SnapshotRing.Kind.LEFT, peerId, NO_SNAPSHOT, 0, 0);
+        if (hasUsedTransfer) {
+            toTransfer(SnapshotQueue.Kind.LEFT, peerId, NO_SNAPSHOT, 0, 0);
+        }
     }
 
     // ---- Messages from the snapshot thread
 
     private boolean onTransferMessage(
-            final SnapshotRing.Kind kind,
+            final SnapshotQueue.Kind kind,
             final int nodeId,
             final SnapshotId id,
             final long number,
@@ -255,8 +296,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a message can be removed from the ring. That is so if it was sent, or if its receiver is disconnected. If the peer's
-     * queue is full, the message stays in the ring. So the snapshot thread does not send faster than the peer reads.
+     * Returns whether a message can be removed from the queue. That is so if it was sent, or if its receiver is disconnected. If the peer's
+     * queue is full, the message stays in the queue. So the snapshot thread does not send faster than the peer reads.
      */
     private boolean isSent(final int peerId, final boolean taken) {
         return taken || !publisher().isConnected(peerId);
@@ -270,7 +311,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (publisher().isConnected(peerId)) {
             return false;
         }
-        toTransfer(SnapshotRing.Kind.AWAY, peerId, NO_SNAPSHOT, 0, 0);
+        toTransfer(SnapshotQueue.Kind.AWAY, peerId, NO_SNAPSHOT, 0, 0);
         return true;
     }
 
@@ -279,6 +320,9 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      * Otherwise the leader would continue to keep old log entries for this node.
      */
     private boolean onTransferEnded(final boolean isReceived) {
+        if (waiting == null) {
+            permit.release();
+        }
         final SnapshotFile newest = store.latest();
         final Installation installation = newest == null ? Installation.DONE : installer.apply(newest);
         if (installation == Installation.LATER && isReceived) {
@@ -292,7 +336,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     private boolean toTransfer(
-            final SnapshotRing.Kind kind, final int from, final SnapshotId id, final long number, final int count) {
+            final SnapshotQueue.Kind kind, final int from, final SnapshotId id, final long number, final int count) {
+        hasUsedTransfer = true;
         final boolean taken = toTransfer.offer(kind, from, id, number, count);
         wakeTransfer.run();
         return taken;

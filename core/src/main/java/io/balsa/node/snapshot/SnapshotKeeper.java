@@ -11,6 +11,8 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
+import io.balsa.log.segment.QueuedLog;
+import io.balsa.pool.Permits;
 import io.balsa.snapshot.CheckpointScan;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
@@ -81,6 +83,9 @@ final class SnapshotKeeper {
     /** A snapshot is also due when the records in a state on disk reach the limit for the log, divided by this number. */
     private static final int RECORDS_SHARE = 4;
 
+    /** Number of ticks for which a replica keeps its permit to write while another thread has its state. */
+    private static final int PERMIT_TICKS = 20;
+
     private final int nodeId;
     private final Raft raft;
     private final ReplicaLog log;
@@ -90,9 +95,9 @@ final class SnapshotKeeper {
     private final SnapshotAgent writer;
     private final SnapshotLoader loader;
     private final OldSnapshots older;
-    private final SnapshotSpace space;
-    private final CatchUps catchUps;
-    private final Runnable wakeSnapshots;
+    private final SnapshotJobs jobs;
+    final CatchUps catchUps;
+    private final Permits.Ticket permit;
     private final long everyEntries;
     private final long tailEntries;
     private final long mostLogBytes;
@@ -113,6 +118,10 @@ final class SnapshotKeeper {
     private long refusedIndex;
 
     private boolean isSupported = true;
+    private int permitTicks;
+
+    /** The shared log needs the space of the entries up to this index; 0 once they are deleted. */
+    private long releaseIndex;
     /** Number of ticks for which there has been a gap between the newest snapshot and the start of the log. */
     private int ticksWithout;
     /** Number of ticks for which {@code isFull()} has been true. */
@@ -130,24 +139,20 @@ final class SnapshotKeeper {
     SnapshotKeeper(
             final SnapshotPolicy policy,
             final LocalReplica replica,
-            final SnapshotAgent writer,
-            final SnapshotLoader loader,
-            final OldSnapshots older,
-            final SnapshotSpace space,
-            final CatchUps catchUps,
-            final Runnable wakeSnapshots) {
+            final SnapshotJobs jobs,
+            final Permits.Ticket permit) {
         this.nodeId = policy.nodeId();
         raft = replica.raft();
         log = replica.log();
         origin = replica.origin();
         store = replica.store();
         apply = replica.apply();
-        this.writer = writer;
-        this.loader = loader;
-        this.older = older;
-        this.space = space;
-        this.catchUps = catchUps;
-        this.wakeSnapshots = wakeSnapshots;
+        this.jobs = jobs;
+        this.permit = permit;
+        writer = jobs.writer;
+        loader = jobs.loader;
+        older = jobs.older;
+        catchUps = new CatchUps(replica, jobs::catchUpBytes);
         everyEntries = policy.everyEntries();
         tailEntries = policy.tailEntries();
         mostLogBytes = policy.mostLogBytes();
@@ -165,12 +170,17 @@ final class SnapshotKeeper {
         int work = 0;
         final SnapshotResult ended = writer.poll();
         if (ended != null) {
+            permit.release();
             onEnded(ended);
             work++;
         }
         if (isDue()) {
-            take();
-            work++;
+            if (permit.tryTake()) {
+                take();
+                work++;
+            }
+        } else if (permit.isHeld() && !writer.isBusy() && (apply.isAtHand() || permitTicks > PERMIT_TICKS)) {
+            permit.release();
         }
         return work;
     }
@@ -181,6 +191,10 @@ final class SnapshotKeeper {
      * remains. In the second case, the log has filled the disk.
      */
     void tick() {
+        permitTicks = permit.isHeld() && !writer.isBusy() ? permitTicks + 1 : 0;
+        if (releaseIndex > 0 && newestIndex() >= releaseIndex) {
+            release();
+        }
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
         if (ticksWithout == REPLACE_TICKS) {
             ticksWithout = 0;
@@ -193,6 +207,35 @@ final class SnapshotKeeper {
         if (clearTicks > 0) {
             clearLog();
         }
+    }
+
+    /** Deletes the entries up to an index, unless a member is receiving a snapshot before them. Takes a snapshot first if necessary. */
+    void releaseLog(final long index) {
+        releaseIndex = Math.max(releaseIndex, Math.min(index, apply.appliedIndex()));
+        if (newestIndex() < releaseIndex) {
+            want(releaseIndex);
+        }
+    }
+
+    private void release() {
+        if (store.neededAfter() >= releaseIndex) {
+            compact();
+            releaseIndex = 0;
+        } else if (!older.isBusy()) {
+            older.giveUp();
+        }
+    }
+
+    /** Returns whether work is under way that counts ticks. */
+    boolean needsTicks() {
+        return permit.isHeld()
+                || clearTicks > 0
+                || newestIndex() < log.baseIndex()
+                || (releaseIndex > 0 && newestIndex() >= releaseIndex);
+    }
+
+    void close() {
+        permit.release();
     }
 
     /** Handles the case that the disk had no room to receive a snapshot. */
@@ -272,9 +315,9 @@ final class SnapshotKeeper {
         final long appliedIndex = apply.appliedIndex();
         if (appliedIndex >= nextLookIndex) {
             nextLookIndex = appliedIndex + LOOK_ENTRIES;
-            if (log.firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1
+            if (log.firstIndexWithin(Math.min(dueBytes, jobs.logBytes()), appliedIndex) > plannedAfter + 1
                     || (state != null
-                            && state.recordBytes() > Math.min(mostLogBytes / RECORDS_SHARE, space.logBytes()))) {
+                            && state.recordBytes() > Math.min(mostLogBytes / RECORDS_SHARE, jobs.logBytes()))) {
                 nextIndex = Math.min(nextIndex, appliedIndex);
             }
         }
@@ -303,11 +346,12 @@ final class SnapshotKeeper {
         if (taken == null) {
             isSupported = false;
             failedIndex = apply.appliedIndex();
+            permit.release();
             SnapshotEvents.unsupported(nodeId);
             return;
         }
         writer.offer(taken);
-        wakeSnapshots.run();
+        jobs.wake();
     }
 
     private void onEnded(final SnapshotResult ended) {
@@ -349,11 +393,11 @@ final class SnapshotKeeper {
     private void compact() {
         final boolean isFull = isFull();
         final long firstNeeded = firstNeeded(isFull);
-        final long tailBytes = Math.min(mostLogBytes, space.logBytes());
+        final long tailBytes = Math.min(mostLogBytes, jobs.logBytes());
         final long firstToKeep = isFull || clearTicks > 0
                 ? firstNeeded
                 : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
-        final long firstIndex = log.compactPrefix(firstToKeep);
+        final long firstIndex = log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, releaseIndex + 1)));
         raft.onCompacted(firstIndex - 1);
     }
 
@@ -424,7 +468,7 @@ final class SnapshotKeeper {
             origin.onLogReplaced(index);
         }
         loader.offer(snapshot);
-        wakeSnapshots.run();
+        jobs.wake();
         SnapshotEvents.installed(nodeId, file);
         planNext();
         return Installation.DONE;

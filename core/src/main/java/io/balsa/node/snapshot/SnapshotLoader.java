@@ -2,6 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.ApplyException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
- * see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception stops the node, because the
+ * see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception stops the replica, because the
  * state may be partly replaced.
  */
 final class SnapshotLoader implements Agent {
@@ -45,6 +46,10 @@ final class SnapshotLoader implements Agent {
         }
         try (snapshot) {
             apply.restore(snapshot);
+        } catch (final ApplyException e) {
+            // The agent has stored the failure, and throws it in the replica's next turn. Other replicas continue.
+            onLoaded.run();
+            return 1;
         }
         onLoaded.run();
         return 1;

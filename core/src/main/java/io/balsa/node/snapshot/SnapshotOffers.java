@@ -62,6 +62,11 @@ final class SnapshotOffers {
         return sentCount;
     }
 
+    /** Returns whether an offer has no answer yet. */
+    boolean isOwing() {
+        return !offers.isEmpty();
+    }
+
     private void add(final Offer offer) {
         offers.removeIf(earlier -> earlier.leaderId() == offer.leaderId());
         offers.add(offer);

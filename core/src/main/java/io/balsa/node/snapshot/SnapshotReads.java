@@ -103,6 +103,7 @@ final class SnapshotReads implements Agent {
                 next != null && administrators.isPossible() && isAnswered(next, administrators);
                 next = answers.peek()) {
             answers.poll();
+            wakeReader.run();
             count++;
         }
         return count;
@@ -147,6 +148,11 @@ final class SnapshotReads implements Agent {
         answers.offer(read(request));
         wakeConsensus.run();
         return 1;
+    }
+
+    /** Returns whether a file is open, or a request waits for room for its answer. */
+    boolean isInUse() {
+        return file != null || !requests.isEmpty();
     }
 
     private Answer read(final Request request) {

@@ -8,6 +8,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.codec.ClientFrame;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
@@ -29,17 +30,17 @@ public final class SnapshotRequests {
 
     private final ApplyAgent apply;
     private final SnapshotKeeper keeper;
-    private final SnapshotReads reads;
+    private final SnapshotJobs jobs;
     private final AdministratorCheck administrators;
     private final EgressRing egress;
     private final ReadQueue pending = new ReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
-    private final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES]);
+    private @Nullable SnapshotReads reads;
 
     SnapshotRequests(
-            final ApplyAgent apply, final SnapshotKeeper keeper, final SnapshotReads reads, final EgressRing egress) {
+            final ApplyAgent apply, final SnapshotKeeper keeper, final SnapshotJobs jobs, final EgressRing egress) {
         this.apply = apply;
         this.keeper = keeper;
-        this.reads = reads;
+        this.jobs = jobs;
         administrators = apply.administrators();
         this.egress = egress;
     }
@@ -63,12 +64,15 @@ public final class SnapshotRequests {
             final long index,
             final long offset,
             final byte[] credentials) {
+        if (reads == null) {
+            reads = jobs.openReads(egress);
+        }
         return reads.offer(connectionId, correlationId, index, offset, credentials);
     }
 
     /** Returns whether the snapshot thread has read a part for a client. */
     boolean isPending() {
-        return administrators.isPossible() && reads.isPending();
+        return reads != null && administrators.isPossible() && reads.isPending();
     }
 
     /** Confirms the requests up to a read id; see {@link ReadQueue#onReady}. */
@@ -96,7 +100,7 @@ public final class SnapshotRequests {
 
     /** Answers all requests that are ready. Returns their number. */
     int doWork() {
-        int count = reads.answer(administrators);
+        int count = reads == null ? 0 : reads.answer(administrators);
         final long index = apply.appliedIndex();
         while (pending.next(index) && answer(index)) {
             pending.remove();
@@ -121,6 +125,7 @@ public final class SnapshotRequests {
                     pending.connectionId(), pending.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);
         }
         keeper.request(index);
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES]);
         body.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
         return egress.offerReply(
                 pending.connectionId(), pending.correlationId(), ResponseStatus.OK.code(), body, 0, Long.BYTES);

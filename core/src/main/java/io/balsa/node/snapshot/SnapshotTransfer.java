@@ -45,13 +45,13 @@ import org.jspecify.annotations.Nullable;
  * snapshots.
  *
  * <p>Threading: the snapshot thread, which may block on disk I/O. Messages to other nodes and to the consensus thread go through a
- * {@link SnapshotRing}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
+ * {@link SnapshotQueue}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
  */
 final class SnapshotTransfer implements Agent {
     /** Maximum number of requested parts that have not arrived yet. */
     private static final int CREDIT = 8;
 
-    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int ANSWER_TICKS = 100;
     /**
      * The timeout is multiplied by this factor while a part is arriving. The sender has then received the request, and only the network is
@@ -73,6 +73,7 @@ final class SnapshotTransfer implements Agent {
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int BATCH = 16;
 
+    private final SnapshotThread thread;
     private final int nodeId;
     private final Supplier<int[]> nodeIds;
     private final boolean prefersFollowers;
@@ -80,13 +81,13 @@ final class SnapshotTransfer implements Agent {
     private final SnapshotStore store;
     private final LogOrigin origin;
     private final NanoClock clock;
-    private final SnapshotRing in;
-    private final SnapshotRing out;
+    private final SnapshotQueue in;
+    private final SnapshotQueue out;
     private final Runnable wakeup;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final UnsafeBuffer part = new UnsafeBuffer(0, 0);
-    private final SnapshotRing.Handler handler = this::onMessage;
+    private final SnapshotQueue.Handler handler = this::onMessage;
     private final SnapshotSender.PartHandler parts = this::sendPart;
 
     private final int answerTicks;
@@ -112,7 +113,7 @@ final class SnapshotTransfer implements Agent {
     private @Nullable SnapshotId instead;
 
     private int insteadAt;
-    private SnapshotRing.@Nullable Kind owedEnd;
+    private SnapshotQueue.@Nullable Kind owedEnd;
     private @Nullable SnapshotId endedId;
 
     /**
@@ -124,14 +125,15 @@ final class SnapshotTransfer implements Agent {
      * @param wakeup called after a message to the consensus thread
      */
     SnapshotTransfer(
-            final SnapshotPolicy policy,
+            final SnapshotThread thread,
             final Supplier<int[]> nodeIds,
-            final NanoClock clock,
             final SnapshotStore store,
             final LogOrigin origin,
-            final SnapshotRing in,
-            final SnapshotRing out,
+            final SnapshotQueue in,
+            final SnapshotQueue out,
             final Runnable wakeup) {
+        final SnapshotPolicy policy = thread.policy;
+        this.thread = thread;
         nodeId = policy.nodeId();
         this.nodeIds = nodeIds;
         prefersFollowers = policy.prefersFollowers();
@@ -140,11 +142,11 @@ final class SnapshotTransfer implements Agent {
         requests = new PartRequests(isWitness ? 1 : CREDIT, STALL_FACTOR * answerTicks);
         this.store = store;
         this.origin = origin;
-        this.clock = clock;
+        clock = thread.clock;
         this.in = in;
         this.out = out;
         this.wakeup = wakeup;
-        sender = new SnapshotSender(store, TICK_NS);
+        sender = new SnapshotSender(store, TICK_NS, thread.budget.sending);
         receiver = new SnapshotReceiver(store);
         tickNs = clock.nanoTime();
         progressNs = tickNs - PROGRESS_NS;
@@ -157,6 +159,7 @@ final class SnapshotTransfer implements Agent {
 
     @Override
     public int doWork() {
+        thread.budget.takeInTime(clock.nanoTime());
         takeInTime();
         int work = tellEnd() ? 1 : 0;
         work += in.poll(handler, BATCH);
@@ -197,6 +200,10 @@ final class SnapshotTransfer implements Agent {
         return wanted != null || owedEnd != null || !sender.isIdle() || !in.isEmpty();
     }
 
+    boolean hasReaders() {
+        return sender.hasReaders();
+    }
+
     /** Returns and clears a flag that is set when the disk has no space for an incoming snapshot. Any thread may call this. */
     boolean takeLackOfRoom() {
         return lacksRoom.get() && lacksRoom.getAndSet(false);
@@ -204,11 +211,11 @@ final class SnapshotTransfer implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.closeAll(sender, receiver);
+        CloseHelper.closeAll(sender, receiver, receiver::freeBuffer);
     }
 
     private boolean onMessage(
-            final SnapshotRing.Kind kind,
+            final SnapshotQueue.Kind kind,
             final int from,
             final SnapshotId id,
             final long number,
@@ -235,7 +242,7 @@ final class SnapshotTransfer implements Agent {
                 if (!isServed(from, id, (int) number, count)) {
                     final SnapshotFile newest = isWitness ? null : store.latest();
                     final SnapshotId instead = newest == null ? SnapshotExchange.NO_SNAPSHOT : newest.id();
-                    out.offer(SnapshotRing.Kind.GONE, from, instead, 0, 0);
+                    out.offer(SnapshotQueue.Kind.GONE, from, instead, 0, 0);
                 }
             }
             case PART -> {
@@ -279,7 +286,7 @@ final class SnapshotTransfer implements Agent {
      */
     private void onDamaged(final StorageException damage) {
         SnapshotEvents.damaged(nodeId, damage);
-        out.offer(SnapshotRing.Kind.DAMAGED, nodeId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+        out.offer(SnapshotQueue.Kind.DAMAGED, nodeId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
     }
 
     private boolean sendPart(
@@ -305,11 +312,14 @@ final class SnapshotTransfer implements Agent {
             if (newest != null && newest.head().index() >= leastIndex && !isWithdrawn(newest)) {
                 // This node already has a suitable snapshot, but could not install it yet, for example because of a
                 // full disk.
-                end(SnapshotRing.Kind.RECEIVED, newest.id(), REST_TICKS);
+                end(SnapshotQueue.Kind.RECEIVED, newest.id(), REST_TICKS);
                 return;
             }
             final int firstId = firstToAsk(from);
             final SnapshotId begun = receiver.longestBegun(leastIndex);
+            if (begun == null && thread.hasGroups) {
+                requireRoomFor(id);
+            }
             begin(begun == null ? id : begun, firstId);
             if (begun != null && !begun.equals(id)) {
                 instead = id;
@@ -317,6 +327,15 @@ final class SnapshotTransfer implements Agent {
             }
         } catch (final IOException e) {
             fail(id, e);
+        }
+    }
+
+    /** A snapshot for one group must not take the space that the log and the snapshots of the other groups need. */
+    private void requireRoomFor(final SnapshotId id) throws DiskFullException {
+        final long availableBytes = store.spareBytes() - thread.reservedBytes() - thread.policy.segmentBytes();
+        if (id.length() > Math.max(availableBytes, store.config().chunkLength())) {
+            throw new DiskFullException("the snapshot would use space that the other groups need: available="
+                    + availableBytes + " bytes, needed=" + id.length() + " bytes");
         }
     }
 
@@ -347,8 +366,8 @@ final class SnapshotTransfer implements Agent {
                     turnTo(from);
                 }
                 // The snapshot has already arrived.
-                case NOT_NEWER -> end(SnapshotRing.Kind.RECEIVED, id);
-                case IMPOSSIBLE -> end(SnapshotRing.Kind.FAILED, id);
+                case NOT_NEWER -> end(SnapshotQueue.Kind.RECEIVED, id);
+                case IMPOSSIBLE -> end(SnapshotQueue.Kind.FAILED, id);
             }
         } catch (final IOException e) {
             fail(id, e);
@@ -422,12 +441,12 @@ final class SnapshotTransfer implements Agent {
                     silentTicks = 0;
                     if (isWitness) {
                         receiver.publishHead();
-                        end(SnapshotRing.Kind.RECEIVED, id);
+                        end(SnapshotQueue.Kind.RECEIVED, id);
                     }
                 }
                 case COMPLETE -> {
                     SnapshotEvents.received(nodeId, id);
-                    end(SnapshotRing.Kind.RECEIVED, id);
+                    end(SnapshotQueue.Kind.RECEIVED, id);
                 }
                 case DAMAGED, FOREIGN, RESTARTED -> {
                     SnapshotEvents.partRefused(nodeId, sourceId, id, number, received.name());
@@ -452,9 +471,9 @@ final class SnapshotTransfer implements Agent {
         turnTo(sourceId);
         try {
             if (receiver.check()) {
-                out.offer(SnapshotRing.Kind.PULL, sourceId, id, SnapshotSender.NO_MORE_PARTS, 1);
+                out.offer(SnapshotQueue.Kind.PULL, sourceId, id, SnapshotSender.NO_MORE_PARTS, 1);
                 SnapshotEvents.received(nodeId, id);
-                end(SnapshotRing.Kind.RECEIVED, id);
+                end(SnapshotQueue.Kind.RECEIVED, id);
             }
         } catch (final IOException e) {
             fail(id, e);
@@ -467,7 +486,7 @@ final class SnapshotTransfer implements Agent {
         if (id == null
                 || receiver.isChecking()
                 || !requests.isDue(receiver.wantedPart())
-                || !out.offer(SnapshotRing.Kind.PULL, sourceId, id, requests.fromPart(), requests.count())) {
+                || !out.offer(SnapshotQueue.Kind.PULL, sourceId, id, requests.fromPart(), requests.count())) {
             return false;
         }
         requests.onAsked();
@@ -490,7 +509,7 @@ final class SnapshotTransfer implements Agent {
             SnapshotEvents.givenUp(nodeId, id, "no member sends the snapshot");
             // Wait before reporting the failure. Otherwise the leader could repeat its offer at once, and offers and
             // failures would form a busy loop.
-            end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
+            end(SnapshotQueue.Kind.FAILED, id, REST_TICKS);
         } else {
             turnTo(memberAfter(sourceId, 0));
         }
@@ -527,14 +546,14 @@ final class SnapshotTransfer implements Agent {
             lacksRoom.set(true);
         }
         SnapshotEvents.givenUp(nodeId, id, String.valueOf(e.getMessage()));
-        end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
+        end(SnapshotQueue.Kind.FAILED, id, REST_TICKS);
     }
 
-    private void end(final SnapshotRing.Kind how, final SnapshotId id) {
+    private void end(final SnapshotQueue.Kind how, final SnapshotId id) {
         end(how, id, 0);
     }
 
-    private void end(final SnapshotRing.Kind how, final SnapshotId id, final int ticksLater) {
+    private void end(final SnapshotQueue.Kind how, final SnapshotId id, final int ticksLater) {
         wanted = null;
         owedEnd = how;
         endedId = id;
@@ -544,11 +563,11 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Reports the end of a transfer. If the ring is full, the next call tries again. The report must not be lost, because nothing would
+     * Reports the end of a transfer. If the queue is full, the next call tries again. The report must not be lost, because nothing would
      * request it again.
      */
     private boolean tellEnd() {
-        final SnapshotRing.Kind how = owedEnd;
+        final SnapshotQueue.Kind how = owedEnd;
         final SnapshotId id = endedId;
         if (how == null || id == null || silentTicks < restTicks || !out.offer(how, sourceId, id, 0, 0)) {
             return false;

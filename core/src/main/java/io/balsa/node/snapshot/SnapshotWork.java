@@ -1,103 +1,62 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.snapshot.SnapshotStore;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.CompositeAgent;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half does blocking disk I/O, and
  * runs on a separate thread.
  *
  * <p>Threading: the documentation of this package describes both halves. The consensus duty cycle calls all methods, and the snapshot
- * thread runs the {@link #agent}.
+ * thread runs the {@link SnapshotJobs}.
  */
 public final class SnapshotWork {
-    /** Interval at which the snapshot thread checks for work while it waits for a timer. */
-    private static final long TIMER_NS = 1_000_000L;
-
-    private final SnapshotAgent writer;
-    private final SnapshotTransfer transfer;
+    private final SnapshotJobs jobs;
     private final SnapshotExchange exchange;
     private final SnapshotKeeper keeper;
     private final SnapshotRequests requests;
-    private final StaleFiles stale;
-    private final CatchUps catchUps;
     private final LogOrigin origin;
-    private final Agent agent;
-    private final ParkUntil idleStrategy;
-    private final AtomicBoolean isSignalled = new AtomicBoolean();
-    /** Whether the snapshot thread waited for a timer when it last ran out of work. */
-    private volatile boolean waitsForTime;
 
     /**
      * Creates the components that run on the consensus thread and on the snapshot thread.
      *
      * @param nodeIds returns the ids of this node and its peers
      * @param egress receives the answers to clients
+     * @param wakeReplica makes the duty cycle call {@link #doWork}; called on any thread
      */
     public SnapshotWork(
-            final SnapshotPolicy policy,
+            final SnapshotThread thread,
             final Supplier<int[]> nodeIds,
-            final NanoClock clock,
             final LocalReplica replica,
             final EgressRing egress,
-            final SnapshotChannel channel) {
+            final Runnable wakeReplica) {
         origin = replica.origin();
-        final ReplicaLog log = replica.log();
         final SnapshotStore store = replica.store();
-        final ApplyAgent apply = replica.apply();
-        final Runnable wakeConsensus = channel.wakeConsensus;
-        writer = new SnapshotAgent(store, wakeConsensus);
-        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, origin, channel.in, channel.out, wakeConsensus);
-        final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
-        idleStrategy = new ParkUntil(
-                () -> {
-                    waitsForTime = transfer.isUnderWay() || paced.isWaiting();
-                    return isSignalled.getAndSet(false);
-                },
-                () -> waitsForTime ? TIMER_NS : ParkUntil.USUAL_NS);
-        exchange = new SnapshotExchange(replica.raft(), store, channel.in, channel.out, this::wake);
-        final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
-        final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, this::wake);
-        final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
         origin.beforeOtherLog(() -> {
-            store.hideAfter(stateIndex.getAsLong());
+            store.hideAfter(replica.stateIndex());
             replica.log().inOrder(store::deleteHidden);
         });
-        final SnapshotSpace space =
-                new SnapshotSpace(store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
-        if (policy.everyEntries() > 0) {
-            log.limitNewFiles(apply.diskState() == null ? space::newFileBytes : space::newFileBytesBesideState);
-        }
-        stale = new StaleFiles(store, older, clock, policy.everyEntries() > 0 ? policy.segmentBytes() : Long.MAX_VALUE);
-        catchUps = new CatchUps(replica, () -> Math.max(policy.mostLogBytes(), stale.stateBytes()));
-        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, catchUps, this::wake);
-        final SnapshotReads reads =
-                new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), this::wake, wakeConsensus);
-        requests = new SnapshotRequests(apply, keeper, reads, egress);
-        agent = new CompositeAgent(transfer, loader, stale, older, space, paced, reads);
+        jobs = new SnapshotJobs(thread, nodeIds, replica, wakeReplica);
+        exchange = new SnapshotExchange(
+                replica.raft(), store, jobs.in, jobs.out, jobs.wake, thread.budget.receipts.newTicket(wakeReplica));
+        keeper = new SnapshotKeeper(thread.policy, replica, jobs, thread.budget.writes.newTicket(wakeReplica));
+        requests = new SnapshotRequests(replica.apply(), keeper, jobs, egress);
     }
 
-    private void wake() {
-        isSignalled.set(true);
-        idleStrategy.wake();
-    }
-
-    /** Returns whether the snapshot thread is writing, sending or receiving a snapshot. */
+    /** Returns whether a snapshot is being written, sent or received. The replica then needs its ticks. */
     public boolean isUnderWay() {
-        return waitsForTime;
+        return jobs.isUnderWay() || keeper.needsTicks() || exchange.isReceiving() || isHeldUp();
+    }
+
+    /** Returns whether work waits for something that does not wake the replica, such as room in a peer's queue. */
+    public boolean isHeldUp() {
+        return exchange.isHeldUp() || requests.isPending();
     }
 
     /** Returns the handler for messages from other nodes. */
@@ -132,7 +91,7 @@ public final class SnapshotWork {
         if (exchange.isTooOld(peerId)) {
             return 0;
         }
-        final long index = exchange.offer(peerId, term, minIndex, catchUps.onOffer(peerId));
+        final long index = exchange.offer(peerId, term, minIndex, keeper.catchUps.onOffer(peerId));
         if (index == 0 && keeper.newestIndex() < Math.max(minIndex, 1)) {
             // A new snapshot helps only if the newest one is too old, not if the offer failed for another reason.
             want(minIndex);
@@ -162,17 +121,17 @@ public final class SnapshotWork {
 
     /** Called for each tick. */
     public void tick() {
-        if (transfer.takeLackOfRoom()) {
+        if (jobs.takeLackOfRoom()) {
             keeper.onNoRoomToReceive();
-        }
-        if (stale.takeSnapshotDue()) {
-            keeper.want(0);
         }
         keeper.tick();
     }
 
     /** Does the part of the snapshot work that runs on the consensus thread. */
     public int doWork() {
+        if (jobs.takeSnapshotDue()) {
+            keeper.want(0);
+        }
         return exchange.doWork() + requests.doWork() + keeper.doWork();
     }
 
@@ -181,13 +140,23 @@ public final class SnapshotWork {
         return exchange.isPending() || requests.isPending() || keeper.isPending();
     }
 
-    /** Returns the agent for the snapshot thread. */
-    public Agent agent() {
-        return agent;
+    /** Deletes the applied entries up to an index, because a shared log needs their space. Takes a snapshot first if necessary. */
+    public void releaseLog(final long index) {
+        keeper.releaseLog(index);
     }
 
-    /** Returns the idle strategy for the snapshot thread. */
-    public ParkUntil idleStrategy() {
-        return idleStrategy;
+    /**
+     * Ends all work. Returns false while the snapshot thread may still use the state machine or the files; that thread then wakes the replica
+     * for another call. After the first call, no other method may be called.
+     */
+    public boolean tryClose() {
+        keeper.close();
+        exchange.close();
+        if (!jobs.tryClose()) {
+            return false;
+        }
+        jobs.in.clear();
+        jobs.out.clear();
+        return true;
     }
 }

@@ -50,9 +50,13 @@ final class StaleFiles implements Agent {
         return space.stateBytes();
     }
 
+    boolean isSnapshotDue() {
+        return outdatedIndex.get() != 0;
+    }
+
     /** Returns whether the node should take a snapshot; true at most once for each measurement. */
     boolean takeSnapshotDue() {
-        return outdatedIndex.get() != 0 && outdatedIndex.getAndSet(0) == store.newestIndex();
+        return isSnapshotDue() && outdatedIndex.getAndSet(0) == store.newestIndex();
     }
 
     @Override

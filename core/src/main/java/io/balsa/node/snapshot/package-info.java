@@ -11,11 +11,14 @@
  *                     -- full disk -------->  OldSnapshots        deletes all except the newest
  *                     <---- free space -----  SnapshotSpace       limits the log, so that the next snapshot fits
  *                     <---- snapshot due ---  StaleFiles          limits the files that only checkpoints use
- *   SnapshotExchange  -- SnapshotRing ----->  SnapshotTransfer    sends and receives files
- *                     <---- SnapshotRing ---  PartRequests        decides when to request which parts
+ *   SnapshotExchange  -- SnapshotQueue ---->  SnapshotTransfer    sends and receives files
+ *                     <---- SnapshotQueue --  PartRequests        decides when to request which parts
  *   SnapshotRequests  -- requests --------->  SnapshotReads       reads parts of files for clients
  *                     <---- parts ----------
  * </pre>
+ *
+ * <p><b>Sharing.</b> All replicas of a host share one {@link io.balsa.node.snapshot.SnapshotThread} and one {@code SnapshotBudget}. The right
+ * column above forms a replica's {@code SnapshotJobs}.
  *
  * <p><b>Taking.</b> The members take their snapshots at different indexes. The consensus thread only creates a view of the
  * state. That is cheap, except for a {@code TypedStateMachine}, whose {@code save} method encodes the whole state on that thread. The node

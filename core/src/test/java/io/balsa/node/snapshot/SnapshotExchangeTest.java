@@ -15,6 +15,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotKeeper.Installation;
+import io.balsa.pool.Permits;
 import io.balsa.snapshot.Checkpoints;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotHead;
@@ -38,8 +39,8 @@ class SnapshotExchangeTest {
     private static final int RIVAL = 3;
     private static final SnapshotId ID = new SnapshotId(100, 3, 1, 4096);
 
-    private final SnapshotRing toTransfer = new SnapshotRing(SnapshotConfig.MIN_CHUNK_LENGTH);
-    private final SnapshotRing fromTransfer = new SnapshotRing(SnapshotConfig.MIN_CHUNK_LENGTH);
+    private final SnapshotQueue toTransfer = new SnapshotQueue(SnapshotQueue.newPartPool());
+    private final SnapshotQueue fromTransfer = new SnapshotQueue(SnapshotQueue.newPartPool());
     private final Queue queue = new Queue();
     private final Raft raft =
             new Raft(RaftConfig.builder(1).build(), RecoveredState.empty(Membership.ofVoters(1, PEER)));
@@ -49,7 +50,8 @@ class SnapshotExchangeTest {
             new StorageIdentity(7, 1, 1),
             SnapshotConfig.defaults(),
             SnapshotStore.NO_LOG);
-    private final SnapshotExchange exchange = new SnapshotExchange(raft, store, toTransfer, fromTransfer, () -> {});
+    private final SnapshotExchange exchange =
+            new SnapshotExchange(raft, store, toTransfer, fromTransfer, () -> {}, new Permits(1).newTicket(() -> {}));
     private final List<Integer> awaitedFrom = new ArrayList<>();
     /** Members whose log is not that of the leader. */
     private final List<Integer> strangers = new ArrayList<>();
@@ -164,7 +166,7 @@ class SnapshotExchangeTest {
     @Test
     void shouldInformTheSnapshotThreadWhenAMemberIsDisconnected() {
         connect(Installation.DONE);
-        fromTransfer.offer(SnapshotRing.Kind.PULL, PEER, ID, 0, 8);
+        fromTransfer.offer(SnapshotQueue.Kind.PULL, PEER, ID, 0, 8);
 
         exchange.doWork();
         assertThat(toTransfer.isEmpty()).as("only its queue is full").isTrue();
@@ -185,7 +187,7 @@ class SnapshotExchangeTest {
         exchange.onSnapshotOffer(PEER, 3, ID, 80);
         assertThat(raft.status().isPromotable()).isFalse();
 
-        fromTransfer.offer(SnapshotRing.Kind.RECEIVED, PEER, new SnapshotId(80, 3, 1, 4096), 0, 0);
+        fromTransfer.offer(SnapshotQueue.Kind.RECEIVED, PEER, new SnapshotId(80, 3, 1, 4096), 0, 0);
         exchange.doWork();
 
         assertThat(raft.status().isPromotable()).isTrue();
@@ -219,7 +221,7 @@ class SnapshotExchangeTest {
         queue.room = 10;
         raft.onHeartbeat(PEER, 3, 0, 0);
         exchange.onSnapshotOffer(PEER, 3, ID, 80);
-        fromTransfer.offer(SnapshotRing.Kind.RECEIVED, PEER, ID, 0, 0);
+        fromTransfer.offer(SnapshotQueue.Kind.RECEIVED, PEER, ID, 0, 0);
 
         exchange.doWork();
 
@@ -236,7 +238,7 @@ class SnapshotExchangeTest {
         exchange.onSnapshotOffer(PEER, 3, ID, 80);
         raft.forgetLeader();
         raft.onHeartbeat(RIVAL, 3, 0, 0);
-        fromTransfer.offer(SnapshotRing.Kind.FAILED, PEER, ID, 0, 0);
+        fromTransfer.offer(SnapshotQueue.Kind.FAILED, PEER, ID, 0, 0);
 
         exchange.doWork();
 
@@ -255,7 +257,7 @@ class SnapshotExchangeTest {
         assertThat(queue.endingReceivers).containsExactly(RIVAL);
         assertThat(raft.status().isPromotable()).isFalse();
 
-        fromTransfer.offer(SnapshotRing.Kind.RECEIVED, PEER, ID, 0, 0);
+        fromTransfer.offer(SnapshotQueue.Kind.RECEIVED, PEER, ID, 0, 0);
         exchange.doWork();
         assertThat(queue.endingReceivers).containsExactly(RIVAL, PEER);
         assertThat(queue.endings).containsExactly(false, true);

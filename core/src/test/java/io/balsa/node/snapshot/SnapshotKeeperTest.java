@@ -20,6 +20,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.pool.Permits;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
@@ -46,7 +47,7 @@ class SnapshotKeeperTest {
     private final SegmentedLog log = directory.openLog();
     private final SnapshotStore store =
             SnapshotStore.open(disk, PATH, directory.identity(), SnapshotConfig.defaults(), 0);
-    private final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
+    private SnapshotAgent writer;
     private final ApplyAgent apply = new ApplyAgent(
             log.newCursor(),
             new KvStateMachine(),
@@ -142,14 +143,11 @@ class SnapshotKeeperTest {
         terms.append(1, 1);
         raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
         final LocalReplica replica = new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply);
-        return new SnapshotKeeper(
-                new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false),
-                replica,
-                writer,
-                new SnapshotLoader(apply, () -> {}),
-                new OldSnapshots(1, store, () -> {}),
-                new SnapshotSpace(store, writer, () -> 0, SEGMENT_BYTES, index -> 0, log::baseIndex),
-                new CatchUps(replica, () -> 0),
-                () -> {});
+        final SnapshotPolicy policy =
+                new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false);
+        final SnapshotJobs jobs =
+                new SnapshotJobs(new SnapshotThread(policy, 1, () -> 0, false), MEMBERS::voters, replica, () -> {});
+        writer = jobs.writer;
+        return new SnapshotKeeper(policy, replica, jobs, new Permits(1).newTicket(() -> {}));
     }
 }

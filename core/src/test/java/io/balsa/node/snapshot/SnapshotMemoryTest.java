@@ -75,7 +75,7 @@ class SnapshotMemoryTest {
                 receiver.onPart(snapshot.id(), number, reader.part(number), 0, reader.partLength(number));
             }
         }
-        final SnapshotRing ring = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
+        final SnapshotQueue ring = new SnapshotQueue(SnapshotQueue.newPartPool());
         final SnapshotReceiver resumed = new SnapshotReceiver(other);
         final UnsafeBuffer part =
                 new UnsafeBuffer(new byte[SnapshotConfig.defaults().chunkLength()]);

@@ -67,8 +67,8 @@ class SnapshotTransferTest {
                 DataDirectory.open(logDisk, Path.of("/data"), 7, 1, 1, LogFixture.CONFIG);
         private final LogOrigin origin;
         private final SnapshotStore store;
-        private final SnapshotRing in = new SnapshotRing(CHUNK);
-        private final SnapshotRing out = new SnapshotRing(CHUNK);
+        private final SnapshotQueue in = new SnapshotQueue(SnapshotQueue.newPartPool());
+        private final SnapshotQueue out = new SnapshotQueue(SnapshotQueue.newPartPool());
         private final SnapshotTransfer transfer;
         private final List<String> ends = new ArrayList<>();
 
@@ -86,7 +86,14 @@ class SnapshotTransferTest {
             final SnapshotPolicy policy =
                     new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0, false);
             final int[] nodeIds = IntStream.rangeClosed(1, 3 + unstartedCount).toArray();
-            transfer = new SnapshotTransfer(policy, () -> nodeIds, () -> nowNs, store, origin, in, out, () -> {});
+            transfer = new SnapshotTransfer(
+                    new SnapshotThread(policy, store.config().sendBytesPerSecond(), () -> nowNs, false),
+                    () -> nodeIds,
+                    store,
+                    origin,
+                    in,
+                    out,
+                    () -> {});
         }
 
         private SnapshotId take(final long index) throws IOException {
@@ -108,7 +115,7 @@ class SnapshotTransferTest {
         }
 
         private boolean onMessage(
-                final SnapshotRing.Kind kind,
+                final SnapshotQueue.Kind kind,
                 final int to,
                 final SnapshotId snapshot,
                 final long number,
@@ -116,17 +123,17 @@ class SnapshotTransferTest {
                 final ByteBuffer buffer,
                 final int offset,
                 final int length) {
-            if (kind == SnapshotRing.Kind.RECEIVED || kind == SnapshotRing.Kind.FAILED) {
+            if (kind == SnapshotQueue.Kind.RECEIVED || kind == SnapshotQueue.Kind.FAILED) {
                 ends.add(kind + " " + snapshot.index());
                 return true;
             }
-            if (kind == SnapshotRing.Kind.PULL && (to == awayId || to > 3)) {
-                return in.offer(SnapshotRing.Kind.AWAY, to, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+            if (kind == SnapshotQueue.Kind.PULL && (to == awayId || to > 3)) {
+                return in.offer(SnapshotQueue.Kind.AWAY, to, SnapshotExchange.NO_SNAPSHOT, 0, 0);
             }
-            if (kind == SnapshotRing.Kind.DAMAGED || id == silentId || to == silentId) {
+            if (kind == SnapshotQueue.Kind.DAMAGED || id == silentId || to == silentId) {
                 return true;
             }
-            if (kind == SnapshotRing.Kind.PART) {
+            if (kind == SnapshotQueue.Kind.PART) {
                 served.add("node " + id + " index " + snapshot.index());
                 final UnsafeBuffer part = new UnsafeBuffer(buffer, offset, length);
                 if (id == damagingId) {
@@ -157,7 +164,7 @@ class SnapshotTransferTest {
         final List<Runnable> writes = new ArrayList<>();
         peer(3).origin.writeWith(writes::add);
         peer(3).origin.onSnapshotAwaited(LEADERS);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
 
         peer(3).work();
         assertThat(peer(1).in.isEmpty()).as("no request for parts").isTrue();
@@ -248,10 +255,10 @@ class SnapshotTransferTest {
         final SnapshotId offered = peer(1).take(100);
         peer(2).take(120);
         silentId = 2;
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         step();
         silentId = 0;
-        peer(3).in.offer(SnapshotRing.Kind.LEFT, 2, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.LEFT, 2, SnapshotExchange.NO_SNAPSHOT, 0, 0);
 
         runUntilEnded();
 
@@ -264,7 +271,7 @@ class SnapshotTransferTest {
         receiveSomeParts(peer(1).take(100));
         final SnapshotId newer = peer(2).take(120);
         awayId = 1;
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, newer, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 2, newer, leastIndex, 0);
         for (int i = 0; i < 150; i++) {
             step();
         }
@@ -339,7 +346,7 @@ class SnapshotTransferTest {
     void shouldNotChangeTheMemberWhenItsOwnDiskIsSlow() throws IOException {
         final SnapshotId offered = peer(1).take(100);
         peer(2).take(120);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         while (peer(3).ends.isEmpty()) {
             step();
             // The disk blocks for longer than a member may be silent: once with parts in the ring, and once with an
@@ -357,7 +364,7 @@ class SnapshotTransferTest {
     void shouldKeepReceivedPartsWhenTheLeaderIsSilentForSomeTime() throws IOException {
         final SnapshotId offered = peer(1).take(100);
         peer(2).take(120);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         while (served.size() < 15) {
             step();
         }
@@ -385,7 +392,7 @@ class SnapshotTransferTest {
     void shouldContinueTheOldSnapshotWhenANewLeaderOffersAnother() throws IOException {
         receiveSomeParts(peer(1).take(100));
         final SnapshotId newer = peer(2).take(120);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, newer, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 2, newer, leastIndex, 0);
 
         runUntilEnded();
 
@@ -468,12 +475,12 @@ class SnapshotTransferTest {
         final SnapshotId offered = peer(1).take(100);
         final SnapshotId newer = peer(2).take(120);
         peer(3).disk.leaveRoom(0);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         for (int i = 0; i < 10; i++) {
             step();
         }
         peer(3).disk.heal();
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, newer, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 2, newer, leastIndex, 0);
 
         runUntilEnded();
 
@@ -487,10 +494,10 @@ class SnapshotTransferTest {
     void shouldAskNoOtherMemberWhilePartsAreOnTheirWay() throws IOException {
         silentId = 1;
         peer(2).take(100);
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
 
         for (final int senderId : new int[] {1, 2, 2}) {
-            peer(3).in.offer(SnapshotRing.Kind.ARRIVING, senderId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+            peer(3).in.offer(SnapshotQueue.Kind.ARRIVING, senderId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
             LongStream.range(0, 3 * SILENCE_NS / STEP_NS).forEach(i -> step());
         }
         assertThat(served).isEmpty();
@@ -513,7 +520,7 @@ class SnapshotTransferTest {
         receiveSomeParts(checkpoint(1, 100, "a", "b", "c"));
         checkpoint(1, 120, "a", "b", "c");
 
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b", "c"), 110, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b", "c"), 110, 0);
         runUntilEnded();
 
         assertThat(peer(3).ends).containsExactly("RECEIVED 120");
@@ -525,7 +532,7 @@ class SnapshotTransferTest {
         receiveSomeParts(checkpoint(1, 100, "a", "b", "c"));
         awayId = 1;
 
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b"), 100, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 2, checkpoint(2, 130, "a", "b"), 100, 0);
         runUntilEnded();
 
         assertThat(peer(3).ends).containsExactly("RECEIVED 130");
@@ -546,21 +553,21 @@ class SnapshotTransferTest {
 
     /** The connection breaks during the transfer, and both nodes forget the requests. */
     private void receiveSomeParts(final SnapshotId offered) {
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         while (served.size() < 20) {
             step();
         }
         silentId = 1;
         runUntilEnded();
         assertThat(peer(3).ends).containsExactly("FAILED 100");
-        peer(1).in.offer(SnapshotRing.Kind.LEFT, 3, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+        peer(1).in.offer(SnapshotQueue.Kind.LEFT, 3, SnapshotExchange.NO_SNAPSHOT, 0, 0);
         silentId = 0;
         peer(3).ends.clear();
         served.clear();
     }
 
     private List<String> offerAndRun(final SnapshotId offered) {
-        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, offered, leastIndex, 0);
+        peer(3).in.offer(SnapshotQueue.Kind.RECEIVE, 1, offered, leastIndex, 0);
         runUntilEnded();
         return peer(3).ends;
     }

@@ -1,0 +1,237 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.client.EgressRing;
+import io.balsa.snapshot.SnapshotStore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work of the snapshot thread for one replica. The parts that have buffers or open files exist only while they are in use.
+ *
+ * <p>Threading: the snapshot thread, except where a method says otherwise.
+ */
+final class SnapshotJobs {
+    /** Time without work after which open files may be closed early. The pause between two requests of a reader is shorter. */
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    final SnapshotQueue in;
+    final SnapshotQueue out;
+    final SnapshotAgent writer;
+    final SnapshotLoader loader;
+    final OldSnapshots older;
+    final Runnable wake = this::wake;
+
+    private final SnapshotThread thread;
+    private final Supplier<int[]> nodeIds;
+    private final LocalReplica replica;
+    private final Runnable wakeReplica;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+
+    /** Null with a shared log, and {@code stale} is null for a state in memory. */
+    private final @Nullable SnapshotSpace space;
+
+    private final @Nullable StaleFiles stale;
+    private volatile @Nullable SnapshotReads reads;
+    private @Nullable SnapshotTransfer transfer;
+    private boolean isActive;
+    private long workedNs;
+    private volatile boolean isUnderWay;
+    private volatile boolean lacksRoom;
+    private volatile boolean isClosing;
+    private volatile boolean isClosed;
+
+    SnapshotJobs(
+            final SnapshotThread thread,
+            final Supplier<int[]> nodeIds,
+            final LocalReplica replica,
+            final Runnable wakeReplica) {
+        this.thread = thread;
+        this.nodeIds = nodeIds;
+        this.replica = replica;
+        this.wakeReplica = wakeReplica;
+        final SnapshotPolicy policy = thread.policy;
+        final SnapshotStore store = replica.store();
+        in = new SnapshotQueue(thread.budget.incomingParts);
+        out = new SnapshotQueue(thread.budget.outgoingParts);
+        writer = new SnapshotAgent(store, wakeReplica);
+        loader = new SnapshotLoader(replica.apply(), wakeReplica);
+        older = new OldSnapshots(policy.nodeId(), store, wake);
+        stale = replica.apply().diskState() == null
+                ? null
+                : new StaleFiles(
+                        store, older, thread.clock, policy.everyEntries() > 0 ? policy.segmentBytes() : Long.MAX_VALUE);
+        space = thread.hasGroups ? null : limitOwnLog(thread, replica, writer);
+        thread.budget.reserveAfter(store.latest());
+        if (space != null || hasFilesToWatch()) {
+            wake();
+        }
+    }
+
+    private static SnapshotSpace limitOwnLog(
+            final SnapshotThread thread, final LocalReplica replica, final SnapshotAgent writer) {
+        final var log = replica.log().files();
+        final SnapshotSpace space = new SnapshotSpace(
+                replica.store(),
+                writer,
+                thread.clock,
+                thread.policy.segmentBytes(),
+                log::bytesUntil,
+                replica::stateIndex);
+        if (thread.policy.everyEntries() > 0) {
+            log.limitNewFiles(
+                    replica.apply().diskState() == null ? space::newFileBytes : space::newFileBytesBesideState);
+        }
+        return space;
+    }
+
+    // ---- For the duty cycle
+
+    /** Makes the snapshot thread visit this replica. Any thread may call this. */
+    void wake() {
+        if (!isWoken.getAndSet(true) || isClosed) {
+            thread.wake(this);
+        }
+    }
+
+    /** See {@link SnapshotSpace#logBytes}. */
+    long logBytes() {
+        return space == null ? Long.MAX_VALUE : space.logBytes();
+    }
+
+    /** Returns the maximum length of the entries that are kept for a member that catches up. */
+    long catchUpBytes() {
+        return Math.max(thread.policy.mostLogBytes(), stale == null ? 0 : stale.stateBytes());
+    }
+
+    boolean takeSnapshotDue() {
+        return stale != null && stale.takeSnapshotDue();
+    }
+
+    /** Returns and clears a flag that is set when the disk has no space for an incoming snapshot. */
+    boolean takeLackOfRoom() {
+        if (!lacksRoom) {
+            return false;
+        }
+        lacksRoom = false;
+        return true;
+    }
+
+    /** Returns whether a snapshot is being written, sent or received. */
+    boolean isUnderWay() {
+        return isUnderWay;
+    }
+
+    SnapshotReads openReads(final EgressRing egress) {
+        final SnapshotReads opened = new SnapshotReads(
+                replica.store(), thread.clock, egress, thread.policy.maxResponseBytes(), wake, wakeReplica);
+        reads = opened;
+        return opened;
+    }
+
+    boolean tryClose() {
+        if (!isClosing) {
+            isClosing = true;
+            wake();
+        }
+        return isClosed;
+    }
+
+    // ---- For the snapshot thread
+
+    /** Accepts a wake-up. Returns false if the replica is already active. */
+    boolean activate() {
+        isWoken.set(false);
+        final boolean wasActive = isActive;
+        isActive = true;
+        return !wasActive;
+    }
+
+    int doWork() {
+        if (isClosing) {
+            close();
+            wakeReplica.run();
+            return 0;
+        }
+        final int work = transfer()
+                + loader.doWork()
+                + freeSpace()
+                + thread.budget.write(writer, thread.clock.nanoTime())
+                + read();
+        if (work > 0) {
+            workedNs = thread.clock.nanoTime();
+            thread.budget.reserveAfter(replica.store().latest());
+        }
+        isUnderWay = writer.hasSnapshot() || (transfer != null && transfer.isUnderWay());
+        return work;
+    }
+
+    private int transfer() {
+        if (transfer == null) {
+            if (in.isEmpty()) {
+                return 0;
+            }
+            transfer = new SnapshotTransfer(thread, nodeIds, replica.store(), replica.origin(), in, out, wakeReplica);
+        }
+        final int work = transfer.doWork();
+        if (transfer.takeLackOfRoom()) {
+            lacksRoom = true;
+        }
+        return work;
+    }
+
+    private int freeSpace() {
+        if (stale != null) {
+            stale.doWork();
+            if (stale.isSnapshotDue()) {
+                wakeReplica.run();
+            }
+        }
+        return older.doWork() + (space == null ? 0 : space.doWork());
+    }
+
+    private int read() {
+        final SnapshotReads opened = reads;
+        return opened == null ? 0 : opened.doWork();
+    }
+
+    /** Returns whether the replica needs no visit until it is woken. Called after a visit without work. */
+    boolean tryDeactivate(final boolean isCrowded) {
+        final SnapshotReads opened = reads;
+        final boolean hasOpenFile = (transfer != null && transfer.hasReaders()) || (opened != null && opened.isInUse());
+        final boolean mayClose = !hasOpenFile || (isCrowded && thread.clock.nanoTime() - workedNs >= IDLE_NS);
+        if (isClosed || (space == null && !isUnderWay && mayClose)) {
+            CloseHelper.quietClose(this::closeFiles);
+            isActive = false;
+        }
+        return !isActive;
+    }
+
+    boolean hasFilesToWatch() {
+        return stale != null && !isClosed && replica.store().newestIndex() > 0;
+    }
+
+    /** Ends all work. After the end of the snapshot thread, any thread may call this. */
+    synchronized void close() {
+        try {
+            CloseHelper.closeAll(this::closeFiles, loader::onClose, writer::onClose);
+        } finally {
+            isUnderWay = false;
+            isClosed = true;
+        }
+    }
+
+    private void closeFiles() {
+        final SnapshotReads opened = reads;
+        if (opened != null) {
+            opened.onClose();
+        }
+        final SnapshotTransfer ended = transfer;
+        transfer = null;
+        if (ended != null) {
+            ended.onClose();
+        }
+    }
+}
