@@ -1,7 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
-import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.call.ThrownExceptions;
@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplyAgent implements Agent {
     private final EgressRing egress;
+    private final ApplyMemory memory;
     private final StateMachine stateMachine;
     private final SessionTable sessions;
     private final WorkLimit limit;
@@ -104,13 +105,39 @@ public final class ApplyAgent implements Agent {
             final long gatewayId,
             final int batchLimit,
             final int maxResponseLength) {
+        this(
+                cursor,
+                stateMachine,
+                sessions,
+                memberships,
+                reads,
+                egress,
+                gatewayId,
+                new ApplyMemory(batchLimit, maxResponseLength, 0, false));
+    }
+
+    /** Creates an agent that shares memory with the other agents of its loop. */
+    public ApplyAgent(
+            final LogCursor cursor,
+            final StateMachine stateMachine,
+            final SessionTable sessions,
+            final MembershipHandler memberships,
+            final ReadQueue reads,
+            final EgressRing egress,
+            final long gatewayId,
+            final ApplyMemory memory) {
+        final int maxResponseLength = memory.maxResponseLength;
+        this.memory = memory;
         PendingReply.requireFit(maxResponseLength, egress);
         this.cursor = cursor;
         this.egress = egress;
         this.stateMachine = stateMachine;
-        calls = new MachineCalls(stateMachine);
+        calls = new MachineCalls(stateMachine, memory.scratch());
         exceptions = calls.exceptions();
         hashes = new StateHashes(stateMachine, calls);
+        if (!memory.hasGroups) {
+            hashes.reserve();
+        }
         version = new CommandVersion(stateMachine.commandVersion());
         clock = new ReplicatedClock(stateMachine, calls);
         events = new SessionEvents(sessions, calls);
@@ -118,16 +145,15 @@ public final class ApplyAgent implements Agent {
         sessions.report(sessionCalls);
         this.sessions = sessions;
         this.memberships = memberships;
-        limit = new WorkLimit(batchLimit);
-        final ResponseBuffer response = new ResponseBuffer(maxResponseLength);
-        reply = new PendingReply(egress, response.bytes(), gatewayId, exceptions);
-        commandEntries = new CommandEntries(sessions, calls, version, clock, response, reply, maxResponseLength);
+        limit = new WorkLimit(memory.batchLimit);
+        reply = new PendingReply(egress, calls, memory.replies, gatewayId);
+        commandEntries = new CommandEntries(sessions, calls, version, clock, reply, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
         rights = new RightsGuard(stateMachine, sessions, version, this::appliedIndex);
         sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
         eventSender = new EventSender(
                 sessions, events, egress, stateMachine instanceof SessionStateMachine ? maxResponseLength : 0);
-        queries = new QueryRunner(reads, calls, response, reply, eventSender, users, maxResponseLength);
+        queries = new QueryRunner(reads, calls, reply, eventSender, users, memory);
     }
 
     @Override
@@ -172,14 +198,63 @@ public final class ApplyAgent implements Agent {
     }
 
     /** Moves the work of this agent to the apply thread. The duty cycle must then run the result in place of {@link #doWork}. */
-    public ApplyTurns runOn(final ApplyThread thread) {
-        turns = new ApplyTurns(this, thread, cursor, memberships, egress);
-        cursor = thread.entries;
+    public ApplyTurns runOn(final ApplyPool pool) {
+        turns = new ApplyTurns(this, pool, cursor, memberships);
         memberships = turns::onMembershipEntry;
-        queries.queueAnswersIn(thread.provenQueries);
+        queries.queueAnswersIn(pool.newProvenQueries(memory));
         // A slow hash does not pause the duty cycle, so the other nodes need no warning.
         hashes.beforeFirstStateHash(null);
         return turns;
+    }
+
+    public ApplyMemory memory() {
+        return memory;
+    }
+
+    void readFrom(final LogCursor entries) {
+        cursor = entries;
+    }
+
+    void use(final CallScratch scratch) {
+        calls.use(scratch);
+    }
+
+    void wake() {
+        queries.wake();
+    }
+
+    void trim() {
+        queries.trim();
+    }
+
+    boolean isInEntry() {
+        return isInEntry;
+    }
+
+    /** Returns the index up to which entries may be applied. */
+    long readableIndex() {
+        return Math.min(commitIndex(), rights.lastSafeIndex());
+    }
+
+    /** Returns whether work is left for which no thread will wake the duty cycle, for example because the egress ring is full. */
+    public boolean isHeldUp() {
+        final LateAnswers late = queries.late();
+        return isAtHand()
+                && ((late != null && late.isHeldUp())
+                        || ((turns == null || !turns.waitsForRing()) && hasWork(readableIndex())));
+    }
+
+    /**
+     * Returns all shared memory, and leaves the state machine and the timers open. Returns false while an apply thread has the state; that
+     * thread then wakes the duty cycle for another call. The agent must not run any more.
+     */
+    public boolean tryClose() {
+        if (turns != null && !turns.tryClose()) {
+            return false;
+        }
+        queries.close();
+        reply.clear();
+        return true;
     }
 
     /** Returns whether the apply thread has this agent, so that the duty cycle must not use the state; see {@link ApplyTurns}. */
@@ -251,7 +326,7 @@ public final class ApplyAgent implements Agent {
                 || (!exceptions.isInDoubt() && (queries.hasWork(index) || eventSender.hasWork()));
     }
 
-    /** Sets the action that wakes the duty cycle when another thread has written the answer to a query. */
+    /** Sets the action that wakes the duty cycle when another thread has ended a turn, or has written an answer. */
     public void wakeWith(final Runnable action) {
         queries.wakeWith(action);
     }
@@ -574,6 +649,9 @@ public final class ApplyAgent implements Agent {
             }
             flushed = 1;
         }
+        if (turns != null) {
+            reply.beginStaging();
+        }
         // After a confirmation, queries and snapshots get a turn before the next entry can put the state in doubt
         // again.
         final int applied = exceptions.takeConfirmation() ? 1 : applyCommitted();
@@ -581,7 +659,8 @@ public final class ApplyAgent implements Agent {
             writeBatch(diskState);
         }
         if (turns != null) {
-            turns.onBatchEnded();
+            // The responses leave now, even if a slow query follows.
+            reply.endStaging();
         }
         return flushed + applied + (exceptions.isInDoubt() ? 0 : serveQueries() + eventSender.run(limit));
     }
@@ -608,7 +687,7 @@ public final class ApplyAgent implements Agent {
         final boolean wasInEntry = isInEntry;
         limit.begin();
         while (limit.isOpen()
-                && reply.isSent()
+                && reply.hasRoom()
                 && !exceptions.isWaiting()
                 && (isInEntry || cursor.tryNext(untilIndex))) {
             if (!isInEntry && turns == null && rights.mustWait(cursor)) {
@@ -660,7 +739,11 @@ public final class ApplyAgent implements Agent {
     private int serveQueries() {
         final long index = appliedIndex.getPlain();
         try {
-            return queries.run(index, limit);
+            final int count = queries.run(index, limit);
+            if (turns == null) {
+                trim();
+            }
+            return count;
         } catch (final Error e) {
             throw failed("query failed: appliedIndex=" + index, "its state is unknown", e);
         }

@@ -1,42 +1,24 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.log.segment.ParkUntil;
-import org.agrona.BitUtil;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentTerminationException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The agent of a host's apply thread, with the rings that feed it. It runs one {@linkplain ApplyTurns turn} at a time.
+ * The agent of one thread of an {@link ApplyPool}.
  *
- * <p>Threading: the duty cycle starts a turn with a volatile write, and the apply thread ends it with another. So each thread sees all that
- * the other has done before. Errors: any exception ends the agent, and that turn never ends.
+ * <p>Errors: an exception ends only its turn. The duty cycle throws it when it takes that replica's state back.
  */
 public final class ApplyThread implements Agent {
-    /** Each ring holds a batch of items of this length, within the limits below. */
-    private static final long USUAL_ITEM_BYTES = 1024;
+    private final ApplyPool pool;
+    private final CallScratch scratch;
+    private final ParkUntil idleStrategy;
+    private volatile boolean isBusy;
 
-    private static final int LEAST_RING_BYTES = 4 << 10;
-    private static final int MOST_RING_BYTES = 16 << 20;
-
-    final EntryRing entries;
-    /** Queries for which the state is known to be fresh enough. They must not wait behind queries that need the leader. */
-    final ReadQueue provenQueries;
-
-    final int batchLimit;
-
-    private final Runnable wakeCycle;
-    private final ParkUntil idleStrategy = new ParkUntil(this::hasTurn, () -> ParkUntil.USUAL_NS);
-    private volatile @Nullable Runnable turn;
-
-    /** @param batchLimit maximum number of entries per turn */
-    public ApplyThread(final int batchLimit, final int maxQueryLength, final Runnable wakeCycle) {
-        final int ringBytes = BitUtil.findNextPositivePowerOfTwo(
-                (int) Math.max(LEAST_RING_BYTES, Math.min(MOST_RING_BYTES, batchLimit * USUAL_ITEM_BYTES)));
-        entries = new EntryRing(ringBytes);
-        provenQueries = new ReadQueue(Math.max(ringBytes, ReadQueue.minCapacity(maxQueryLength)), maxQueryLength);
-        this.batchLimit = batchLimit;
-        this.wakeCycle = wakeCycle;
+    ApplyThread(final ApplyPool pool, final CallScratch scratch) {
+        this.pool = pool;
+        this.scratch = scratch;
+        idleStrategy = new ParkUntil(pool::hasTurn, () -> ParkUntil.USUAL_NS);
     }
 
     @Override
@@ -44,34 +26,40 @@ public final class ApplyThread implements Agent {
         return "apply";
     }
 
-    void start(final Runnable work) {
-        turn = work;
-        idleStrategy.wake();
+    /** Returns whether {@link #doWork} would find a turn. */
+    public boolean hasTurn() {
+        return pool.hasTurn();
     }
 
-    /** Returns whether a turn has been started and has not ended. */
-    public boolean hasTurn() {
-        return turn != null;
+    /** Returns false if the thread is in a turn. */
+    boolean tryWake() {
+        if (isBusy) {
+            return false;
+        }
+        idleStrategy.wake();
+        return true;
     }
 
     @Override
     public int doWork() {
-        final Runnable work = turn;
-        if (work == null) {
+        if (!hasTurn()) {
             return 0;
         }
-        try {
-            work.run();
-        } catch (final RuntimeException | Error e) {
-            throw new AgentTerminationException(e);
+        isBusy = true;
+        final ApplyTurns turn = pool.next();
+        if (turn != null) {
+            turn.run(scratch);
         }
-        turn = null;
-        wakeCycle.run();
+        isBusy = false;
         return 1;
     }
 
     /** Returns the strategy that parks the thread until the next turn. */
     public ParkUntil idleStrategy() {
         return idleStrategy;
+    }
+
+    public CallScratch scratch() {
+        return scratch;
     }
 }

@@ -1,17 +1,19 @@
 package io.balsa.apply;
 
-import io.balsa.client.EgressRing;
+import io.balsa.apply.call.CallScratch;
 import io.balsa.log.LogCursor;
+import io.balsa.pool.Permits;
 import io.balsa.snapshot.SnapshotHead;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an {@link ApplyAgent} beside the duty cycle. The cycle lends the agent to the {@link ApplyThread} for one <em>turn</em>: a batch of
+ * Runs an {@link ApplyAgent} beside the duty cycle. The cycle lends the agent to an {@link ApplyThread} for one <em>turn</em>: a batch of
  * entries and queries, or the start of a snapshot. Between two turns, the cycle owns the agent. So the state needs no locks.
  *
  * <p>During a turn, the cycle replicates, commits, confirms reads and fills the {@link EntryRing}. Work that needs the state waits for the
@@ -26,13 +28,21 @@ public final class ApplyTurns {
     private record MembershipEntry(long index, byte[] payload) {}
 
     private final ApplyAgent agent;
-    private final ApplyThread thread;
+    private final ApplyPool pool;
+    private final ApplyMemory memory;
+    private final Permits.Ticket permit;
     private final LogCursor log;
     private final MembershipHandler memberships;
-    private final EgressRing egress;
-    private final Runnable batch;
     private final ArrayDeque<MembershipEntry> membershipEntries = new ArrayDeque<>(1);
 
+    /** On a host with groups, null between two turns. */
+    private @Nullable EntryRing entries;
+
+    /** The apply thread clears this last, so the duty cycle then sees all that the turn has done. */
+    private volatile boolean isRunning;
+
+    private @Nullable Throwable thrown;
+    private boolean waitsForRing;
     private boolean isLent;
     private boolean isWanted;
     private long lentTicks;
@@ -42,7 +52,7 @@ public final class ApplyTurns {
     private long awaitedTicks;
     /** The time for which the previous {@link #awaitedIndex} has waited. */
     private long lastAwaitedTicks;
-    /** Index of the last entry that was put into the ring; -1 before the first cycle. */
+    /** Index of the last entry that was put into the ring; -1 if the log's cursor must be placed first. */
     private long fedIndex = -1;
     /** Whether the entry at the log's cursor has found no room in the ring. */
     private boolean isEntryWaiting;
@@ -56,23 +66,18 @@ public final class ApplyTurns {
     /** The active command version at the start of the turn. */
     int commandVersion;
 
-    ApplyTurns(
-            final ApplyAgent agent,
-            final ApplyThread thread,
-            final LogCursor log,
-            final MembershipHandler memberships,
-            final EgressRing egress) {
+    ApplyTurns(final ApplyAgent agent, final ApplyPool pool, final LogCursor log, final MembershipHandler memberships) {
         this.agent = agent;
-        this.thread = thread;
+        this.pool = pool;
         this.log = log;
         this.memberships = memberships;
-        this.egress = egress;
-        batch = agent::doWork;
+        memory = agent.memory();
+        permit = pool.permits.newTicket(agent::wake);
     }
 
     /** Returns whether a turn has ended, and {@link #takeBack} is due. */
     public boolean isPending() {
-        return isLent && !thread.hasTurn();
+        return isLent && !isRunning;
     }
 
     /** Takes the agent back if its turn has ended. Returns the amount of work. */
@@ -80,9 +85,13 @@ public final class ApplyTurns {
         if (!isPending()) {
             return 0;
         }
+        if (thrown != null) {
+            LangUtil.rethrowUnchecked(thrown);
+        }
         isLent = false;
         lentTicks = 0;
-        egress.release();
+        shareRing();
+        agent.trim();
         while (!membershipEntries.isEmpty()) {
             applyMembership(membershipEntries.remove());
         }
@@ -99,38 +108,90 @@ public final class ApplyTurns {
 
     /** Fills the ring, and starts a turn if the agent is free and has work. Returns the amount of work. */
     public int lend() {
-        if (agent.isAwaitingRestore()) {
-            return 0;
-        }
-        final int fed = feed();
+        waitsForRing = false;
         if (isLent) {
-            return fed;
+            return entries == null || memory.hasGroups ? 0 : feed(entries);
         }
-        final SnapshotHead head = snapshotHead;
-        if (head != null) {
-            start(() -> snapshot = agent.beginSnapshot(head));
-        } else if (isWanted) {
+        final int work = agent.isAwaitingRestore() ? 0 : tryStart();
+        if (!isLent && !waitsForRing) {
+            shareRing();
+        }
+        return work;
+    }
+
+    private int tryStart() {
+        if (snapshotHead != null) {
+            start();
+            return 1;
+        }
+        if (isWanted) {
             isWanted = false;
             return 1;
-        } else if (agent.hasWork(fedIndex)) {
-            // No response may leave the node before onBatchEnd.
-            egress.hold();
-            start(batch);
+        }
+        if (!agent.hasWork(agent.readableIndex())) {
+            return 0;
+        }
+        if (entries == null) {
+            waitsForRing = !permit.tryTake();
+            if (waitsForRing) {
+                return 0;
+            }
+            entries = pool.takeRing();
+            agent.readFrom(entries);
+        }
+        final int fed = feed(entries);
+        if (agent.hasWork(fedIndex)) {
+            start();
         }
         return isLent ? 1 : fed;
     }
 
-    private void start(final Runnable work) {
+    /** Lets other groups use the ring, unless an unfinished entry is in it. */
+    private void shareRing() {
+        if (memory.hasGroups && (entries == null || !agent.isInEntry())) {
+            releaseRing();
+        }
+    }
+
+    private void releaseRing() {
+        if (entries != null) {
+            entries.seek(Long.MAX_VALUE);
+            pool.release(entries);
+            entries = null;
+            fedIndex = fedIndex == agent.appliedIndex() ? fedIndex : -1;
+        }
+        permit.release();
+    }
+
+    /** Runs the turn. Threading: an apply thread. */
+    void run(final CallScratch scratch) {
+        agent.use(scratch);
+        try {
+            if (snapshotHead == null) {
+                agent.doWork();
+            } else {
+                snapshot = agent.beginSnapshot(snapshotHead);
+            }
+        } catch (final Throwable e) {
+            thrown = e;
+        }
+        agent.use(memory.scratch());
+        isRunning = false;
+        agent.wake();
+    }
+
+    private void start() {
         appliedTerm = agent.appliedTerm();
         commandVersion = agent.commandVersion();
         isLent = true;
-        thread.start(work);
+        isRunning = true;
+        pool.start(this);
     }
 
-    private int feed() {
+    private int feed(final EntryRing ring) {
         if (!isLent && agent.appliedIndex() >= fedIndex) {
             // Free the last record: a long entry may wait for its buffer.
-            thread.entries.seek(agent.appliedIndex() + 1);
+            ring.seek(agent.appliedIndex() + 1);
             if (agent.appliedIndex() > fedIndex) {
                 // The node has started, or has loaded a snapshot.
                 fedIndex = agent.appliedIndex();
@@ -138,15 +199,20 @@ public final class ApplyTurns {
                 log.seek(fedIndex + 1);
             }
         }
-        final long untilIndex = Math.min(agent.commitIndex(), agent.rights().lastSafeIndex());
+        final long untilIndex = agent.readableIndex();
         int count = 0;
-        while (count < thread.batchLimit && (isEntryWaiting || log.tryNext(untilIndex))) {
-            isEntryWaiting = !thread.entries.offer(log);
+        while (count < memory.batchLimit && (isEntryWaiting || log.tryNext(untilIndex))) {
+            isEntryWaiting = !ring.offer(log);
             if (isEntryWaiting) {
                 break;
             }
             fedIndex++;
             count++;
+        }
+        if (isEntryWaiting && memory.hasGroups) {
+            // The reads of other groups overwrite the cursor's buffer.
+            isEntryWaiting = false;
+            log.seek(fedIndex + 1);
         }
         return count;
     }
@@ -175,8 +241,12 @@ public final class ApplyTurns {
         return isLent;
     }
 
+    boolean waitsForRing() {
+        return waitsForRing;
+    }
+
     boolean isFarBehind() {
-        return agent.commitIndex() - agent.appliedIndex() >= (long) MOST_BATCHES_BEHIND * thread.batchLimit;
+        return agent.commitIndex() - agent.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
     }
 
     /** If the agent is lent, keeps it for one whole cycle after this turn. */
@@ -188,11 +258,6 @@ public final class ApplyTurns {
     void beginSnapshot(final SnapshotHead head, final Consumer<@Nullable AppliedSnapshot> taker) {
         snapshotHead = head;
         snapshotTaker = taker;
-    }
-
-    /** Lets the responses of a batch leave, even if a slow query follows. Threading: the apply thread. */
-    void onBatchEnded() {
-        egress.release();
     }
 
     /** Keeps a membership entry until the end of the turn, because only the cycle may call the core. Threading: the apply thread. */
@@ -211,8 +276,19 @@ public final class ApplyTurns {
         }
     }
 
+    /** Returns false while a turn is under way. */
+    boolean tryClose() {
+        if (isRunning) {
+            return false;
+        }
+        releaseRing();
+        close();
+        return true;
+    }
+
     /** Closes a snapshot that the cycle has not taken. Both threads must have ended. */
     public void close() {
         CloseHelper.close(snapshot);
+        snapshot = null;
     }
 }

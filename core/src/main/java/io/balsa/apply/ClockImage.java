@@ -2,7 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.apply.timer.PagedArray;
 import io.balsa.apply.timer.TimerBuckets;
-import io.balsa.apply.timer.TimerQueue;
+import io.balsa.apply.timer.TimerSet;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class ClockImage implements AutoCloseable {
     private int written = -1;
     private int place = TimerBuckets.NONE;
 
-    ClockImage(final long timeMs, final TimerQueue queue) {
+    ClockImage(final long timeMs, final TimerSet queue) {
         this.timeMs = timeMs;
         timers = queue.copyOfTimers();
         timerCount = queue.size();

@@ -19,7 +19,6 @@ final class CommandEntries {
     private final MachineCalls calls;
     private final CommandVersion version;
     private final ReplicatedClock clock;
-    private final ResponseBuffer response;
     private final PendingReply reply;
     private final int maxResponseLength;
     private final EntryCommand command;
@@ -33,14 +32,12 @@ final class CommandEntries {
             final MachineCalls calls,
             final CommandVersion version,
             final ReplicatedClock clock,
-            final ResponseBuffer response,
             final PendingReply reply,
             final int maxResponseLength) {
         this.sessions = sessions;
         this.calls = calls;
         this.version = version;
         this.clock = clock;
-        this.response = response;
         this.reply = reply;
         this.maxResponseLength = maxResponseLength;
         command = new EntryCommand(sessions);
@@ -56,6 +53,7 @@ final class CommandEntries {
      * Returns whether the state machine was called.
      */
     boolean apply(final LogCursor cursor) {
+        final ResponseBuffer response = calls.response();
         final DirectBuffer buffer = cursor.buffer();
         final int offset = cursor.payloadOffset();
         PayloadLength.check(cursor, CommandEntryDecoder.BLOCK_LENGTH);
@@ -92,6 +90,7 @@ final class CommandEntries {
             final int length) {
         command.wrap(
                 cursor.index(), cursor.term(), sessionId, version.inForce(), clock.timeMs(), buffer, offset, length);
+        final ResponseBuffer response = calls.response();
         final int limit = sessions.maxResponseBytes();
         response.open(limit == 0 ? maxResponseLength : limit);
         final ResponseStatus status = calls.apply(command, response);

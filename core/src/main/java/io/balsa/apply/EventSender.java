@@ -4,8 +4,8 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EventBatch;
 import java.util.ArrayDeque;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends events to the clients of this node. A client asks for the events that follow the last event it has received. It
@@ -20,10 +20,10 @@ final class EventSender {
     private final SessionTable sessions;
     private final SessionEvents events;
     private final EgressRing egress;
-    private final UnsafeBuffer batch;
+    private final int maxAnswerLength;
     private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
     /** Requests whose answer may be ready now. */
-    private final ArrayDeque<Request> due = new ArrayDeque<>();
+    private final ArrayDeque<Request> due = new ArrayDeque<>(0);
 
     private boolean isBlocked;
 
@@ -36,7 +36,7 @@ final class EventSender {
         this.sessions = sessions;
         this.events = events;
         this.egress = egress;
-        batch = new UnsafeBuffer(new byte[maxAnswerLength]);
+        this.maxAnswerLength = maxAnswerLength;
         events.listen(this::onChanged);
     }
 
@@ -108,8 +108,9 @@ final class EventSender {
 
     /** Returns false if the egress ring has no space. */
     private boolean answer(final Request request) {
+        final MutableDirectBuffer batch = events.calls().response().room(maxAnswerLength);
         final boolean isOpen = sessions.isOpen(request.sessionId);
-        final int length = isOpen && request.isWaiting ? fill(request) : 0;
+        final int length = isOpen && request.isWaiting ? fill(request, batch) : 0;
         if (request.isWaiting && (!isOpen || length > 0)) {
             final ResponseStatus status = isOpen ? ResponseStatus.OK : ResponseStatus.SESSION_UNKNOWN;
             if (!egress.offerReply(request.connectionId, request.correlationId, status.code(), batch, 0, length)) {
@@ -127,7 +128,7 @@ final class EventSender {
      * Writes the answer and returns its length, or 0 if there are no new events. Skips an event that is too long for any answer, so the
      * client misses that event.
      */
-    private int fill(final Request request) {
+    private int fill(final Request request, final MutableDirectBuffer batch) {
         final EventQueue queue = events.queue(request.sessionId);
         if (queue == null || queue.nextNumber() - 1 <= request.afterNumber) {
             return 0;
@@ -136,8 +137,8 @@ final class EventSender {
         long number = Math.max(request.afterNumber + 1, queue.firstNumber());
         while (number < queue.nextNumber()) {
             final int length = queue.length(number);
-            final boolean doesEverFit = EventBatch.lengthWith(length) <= batch.capacity();
-            if (doesEverFit && end + EventBatch.EVENT_HEAD_LENGTH + length > batch.capacity()) {
+            final boolean doesEverFit = EventBatch.lengthWith(length) <= maxAnswerLength;
+            if (doesEverFit && end + EventBatch.EVENT_HEAD_LENGTH + length > maxAnswerLength) {
                 break;
             }
             if (doesEverFit) {

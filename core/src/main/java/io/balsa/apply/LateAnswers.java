@@ -5,29 +5,33 @@ import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
+import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers that other threads write, see {@link ResponseWriter#later}. Each started answer has a buffer, which is reused. So these threads
+ * The answers that other threads write, see {@link ResponseWriter#later}. Each started answer has a buffer from a pool. So these threads
  * never wait for the egress ring. If no buffer is free, only the answer waits, and later queries pass it.
  *
  * <p>Threading: the duty cycle calls {@link #isPending}, {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
  * owner of the {@link ApplyAgent} calls the other methods.
  */
-final class LateAnswers {
+final class LateAnswers implements AutoCloseable {
     private static final int MOST_ANSWERS = 256;
-    private static final int MOST_BYTES = 16 << 20;
+    static final int MOST_BYTES = 16 << 20;
 
     private final MachineCalls calls;
     private final int maxResponseLength;
     private final Runnable wakeCycle;
+    private final BufferPool pool;
     private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(MOST_ANSWERS);
     private final Queue<Answer> free = new OneToOneConcurrentArrayQueue<>(MOST_ANSWERS);
     private final WaitingAnswers waiting = new WaitingAnswers();
@@ -36,14 +40,16 @@ final class LateAnswers {
     private long finishedCountAtTick;
     private final AtomicLong silentTicks = new AtomicLong();
     private int uncreatedCount;
+    private volatile boolean isClosed;
     /** The answer that an executor has rejected. Only the duty cycle may add to {@link #free}. */
     private @Nullable Answer rejected;
     /** The answer that waits for room in the egress ring. */
     private @Nullable Answer unsent;
 
-    LateAnswers(final MachineCalls calls, final int maxResponseLength, final Runnable wakeCycle) {
+    LateAnswers(final MachineCalls calls, final ApplyMemory memory, final Runnable wakeCycle) {
         this.calls = calls;
-        this.maxResponseLength = maxResponseLength;
+        maxResponseLength = memory.maxResponseLength;
+        pool = memory.lateAnswers;
         this.wakeCycle = wakeCycle;
         uncreatedCount = Math.min(MOST_ANSWERS, MOST_BYTES / maxResponseLength);
     }
@@ -78,7 +84,7 @@ final class LateAnswers {
     }
 
     private boolean hasBuffer() {
-        return rejected != null || uncreatedCount > 0 || !free.isEmpty();
+        return (rejected != null || uncreatedCount > 0 || !free.isEmpty()) && !pool.isExhausted();
     }
 
     private void start(final Deferral deferral) {
@@ -91,11 +97,14 @@ final class LateAnswers {
         answer.connectionId = deferral.connectionId();
         answer.correlationId = deferral.correlationId();
         answer.appliedIndex = deferral.appliedIndex();
-        answer.writer = deferral.writer();
+        answer.memory = pool.take(maxResponseLength);
+        answer.writer.set(deferral.writer());
         try {
             deferral.executor().execute(answer);
         } catch (final Throwable e) {
-            answer.writer = null;
+            if (answer.writer.getAndSet(null) != null) {
+                pool.release(answer.memory);
+            }
             if (e instanceof RejectedExecutionException) {
                 rejected = answer;
             } else {
@@ -133,28 +142,45 @@ final class LateAnswers {
                 break;
             }
             unsent = null;
+            pool.release(answer.memory);
             free.add(answer);
             count++;
         }
         return count;
     }
 
+    /** Returns whether an answer waits for the egress ring, or for a buffer that another group has. */
+    boolean isHeldUp() {
+        return unsent != null || (!waiting.isEmpty() && pool.isExhausted());
+    }
+
+    /** Returns the buffers to the pool. An answer that is still running calls this again. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        for (Answer answer = unsent != null ? unsent : written.poll(); answer != null; answer = written.poll()) {
+            pool.release(answer.memory);
+        }
+        unsent = null;
+    }
+
     private final class Answer implements Runnable {
-        private final ResponseBuffer response = new ResponseBuffer(maxResponseLength);
+        private final ResponseBuffer response = new ResponseBuffer();
+        private UnsafeBuffer memory = BufferPool.NONE;
         private long connectionId;
         private long correlationId;
         private long appliedIndex;
-        private volatile @Nullable Consumer<ResponseWriter> writer;
+        private final AtomicReference<@Nullable Consumer<ResponseWriter>> writer = new AtomicReference<>();
         private ResponseStatus status = ResponseStatus.OK;
         private @Nullable Throwable thrown;
 
         @Override
         public void run() {
-            final Consumer<ResponseWriter> task = writer;
+            final Consumer<ResponseWriter> task = writer.getAndSet(null);
             if (task == null) {
                 return;
             }
-            writer = null;
+            response.bytes().wrap(memory);
             response.open(maxResponseLength);
             try {
                 task.accept(response);
@@ -165,6 +191,9 @@ final class LateAnswers {
             response.seal();
             finishedCount.incrementAndGet();
             written.add(this);
+            if (isClosed) {
+                close();
+            }
             wakeCycle.run();
         }
 

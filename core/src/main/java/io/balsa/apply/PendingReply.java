@@ -1,53 +1,61 @@
 package io.balsa.apply;
 
-import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
+import io.balsa.pool.BufferPool;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Holds a reply that waits for space in the egress ring. At most one reply waits.
+ * Sends the replies of one replica, and keeps those that must wait in a buffer from the loop's pool.
  *
- * <p>An entry is applied once, but sending its reply may take several attempts. So the reply is stored here,
- * independent of the position in the log. Until the reply is sent, no other entry is applied and no query is executed.
- * The bytes of the reply stay in the response buffer.
+ * <p>An entry is applied once, but sending its reply may take several attempts if the egress ring is full. Until the reply is sent, no other
+ * entry is applied and no query is executed.
  *
- * <p>Threading: the apply thread. Ownership: {@code bytes} must not change until the reply is sent.
+ * <p>On an apply thread, the replies of a batch are also <em>staged</em> here, because none may leave the node before {@code onBatchEnd}. In
+ * the egress ring, they would hold up the replies of all other groups.
+ *
+ * <pre>
+ *   0      4      8        16      24       32      40
+ *   | kind | code | length | first | second | third | response ... |      the arguments of the call to the ring
+ * </pre>
+ *
+ * <p>Threading: the apply thread. Ownership: the bytes of a reply are copied from the current response buffer.
  */
 final class PendingReply {
-    private enum Kind {
-        NONE,
-        COMMAND,
-        SESSION_OPENED,
-        REQUEST
-    }
+    /** A batch ends when its staged replies reach this length. */
+    static final int MOST_STAGED_BYTES = 1 << 20;
+
+    private static final int CODE_OFFSET = 4;
+    private static final int LENGTH_OFFSET = 8;
+    private static final int FIRST_OFFSET = 16;
+    private static final int SECOND_OFFSET = 24;
+    private static final int THIRD_OFFSET = 32;
+    private static final int HEADER_LENGTH = 40;
+    private static final int COMMAND = 0;
+    private static final int SESSION_OPENED = 1;
+    private static final int REQUEST = 2;
 
     private final EgressRing egress;
-    private final DirectBuffer bytes;
+    private final MachineCalls calls;
+    private final BufferPool pool;
     private final long gatewayId;
-    private final int maxLength;
-    private final ThrownExceptions exceptions;
-
     private volatile boolean responding;
-    private Kind kind = Kind.NONE;
-    private ResponseStatus status = ResponseStatus.OK;
-    private int length;
-    private long sessionId;
-    private long sequence;
-    private long connectionId;
-    private long correlationId;
-    private int window;
+    private boolean isStaging;
 
-    PendingReply(
-            final EgressRing egress,
-            final DirectBuffer bytes,
-            final long gatewayId,
-            final ThrownExceptions exceptions) {
-        this.exceptions = exceptions;
+    private UnsafeBuffer waiting = BufferPool.NONE;
+    private int start;
+    private int end;
+
+    /** End of the replies that need no confirmation of an exception. */
+    private int certainEnd;
+
+    PendingReply(final EgressRing egress, final MachineCalls calls, final BufferPool pool, final long gatewayId) {
         this.egress = egress;
-        this.bytes = bytes;
+        this.calls = calls;
+        this.pool = pool;
         this.gatewayId = gatewayId;
-        maxLength = egress.maxResponseBytes();
     }
 
     /** See {@link ApplyAgent#respond}. */
@@ -69,57 +77,121 @@ final class PendingReply {
         if (!responding) {
             return;
         }
-        final boolean fits = replyLength <= maxLength;
-        kind = Kind.COMMAND;
-        sessionId = session;
-        sequence = commandSequence;
-        status = fits ? result : ResponseStatus.RESPONSE_TOO_LARGE;
-        length = fits ? replyLength : 0;
+
+        final boolean fits = replyLength <= egress.maxResponseBytes();
+        final int code = (fits ? result : ResponseStatus.RESPONSE_TOO_LARGE).code();
+        final int length = fits ? replyLength : 0;
         // If only this node has failed, the client must get its reply from the next leader.
-        if (!exceptions.waitsAfterEntry()) {
-            flush();
+        if (calls.exceptions().waitsAfterEntry()) {
+            keep(COMMAND, session, commandSequence, 0, code, length);
+        } else {
+            send(COMMAND, session, commandSequence, 0, code, length);
         }
     }
 
     /** Tells the client that its session is open. Stores the reply if the ring is full. */
     void sessionOpened(final long connection, final long correlation, final long session, final int sessionWindow) {
-        kind = Kind.SESSION_OPENED;
-        connectionId = connection;
-        correlationId = correlation;
-        sessionId = session;
-        window = sessionWindow;
-        flush();
+        send(SESSION_OPENED, connection, correlation, session, sessionWindow, 0);
     }
 
     /** Sends the reply to any request except a command or the opening of a session. Stores the reply if the ring is full. */
     void request(final long connection, final long correlation, final ResponseStatus result, final int replyLength) {
-        kind = Kind.REQUEST;
-        connectionId = connection;
-        correlationId = correlation;
-        status = result;
-        length = replyLength;
-        flush();
+        send(REQUEST, connection, correlation, 0, result.code(), replyLength);
     }
 
     /** Returns whether no reply is waiting. */
     boolean isSent() {
-        return kind == Kind.NONE;
+        return end == 0;
     }
 
-    /** Tries to send the waiting reply. Returns whether no reply is waiting afterwards. */
+    /** Returns whether another entry or query may run. */
+    boolean hasRoom() {
+        return isStaging ? end < MOST_STAGED_BYTES : isSent() && !pool.isExhausted();
+    }
+
+    /** Keeps all replies until {@link #endStaging}. */
+    void beginStaging() {
+        isStaging = hasRoom();
+    }
+
+    void endStaging() {
+        isStaging = false;
+        flushUntil(certainEnd);
+    }
+
+    /** Tries to send the waiting replies. Returns whether no reply is waiting afterwards. */
     boolean flush() {
-        final boolean sent =
-                switch (kind) {
-                    case NONE -> true;
-                    case COMMAND -> egress.offerCommandReply(sessionId, sequence, status.code(), bytes, 0, length);
-                    case SESSION_OPENED ->
-                        egress.offerSessionOpened(gatewayId, connectionId, correlationId, sessionId, window);
-                    case REQUEST -> egress.offerReply(connectionId, correlationId, status.code(), bytes, 0, length);
-                };
-        if (sent) {
-            kind = Kind.NONE;
+        flushUntil(end);
+        return isSent();
+    }
+
+    /** Discards the waiting replies. */
+    void clear() {
+        pool.release(waiting);
+        waiting = BufferPool.NONE;
+        start = 0;
+        end = 0;
+        certainEnd = 0;
+    }
+
+    private void send(
+            final int kind, final long first, final long second, final long third, final int code, final int length) {
+        if (isStaging
+                || !offer(kind, first, second, third, code, calls.response().bytes(), 0, length)) {
+            keep(kind, first, second, third, code, length);
+            certainEnd = end;
         }
-        return sent;
+    }
+
+    private void keep(
+            final int kind, final long first, final long second, final long third, final int code, final int length) {
+        if (end + HEADER_LENGTH + length > waiting.capacity()) {
+            final UnsafeBuffer larger = pool.take(end + HEADER_LENGTH + length);
+            larger.putBytes(0, waiting, 0, end);
+            pool.release(waiting);
+            waiting = larger;
+        }
+        waiting.putInt(end, kind);
+        waiting.putInt(end + CODE_OFFSET, code);
+        waiting.putInt(end + LENGTH_OFFSET, length);
+        waiting.putLong(end + FIRST_OFFSET, first);
+        waiting.putLong(end + SECOND_OFFSET, second);
+        waiting.putLong(end + THIRD_OFFSET, third);
+        waiting.putBytes(end + HEADER_LENGTH, calls.response().bytes(), 0, length);
+        end += HEADER_LENGTH + length;
+    }
+
+    private void flushUntil(final int until) {
+        while (start < until) {
+            final int length = waiting.getInt(start + LENGTH_OFFSET);
+            final long first = waiting.getLong(start + FIRST_OFFSET);
+            final long second = waiting.getLong(start + SECOND_OFFSET);
+            final long third = waiting.getLong(start + THIRD_OFFSET);
+            final int code = waiting.getInt(start + CODE_OFFSET);
+            if (!offer(waiting.getInt(start), first, second, third, code, waiting, start + HEADER_LENGTH, length)) {
+                return;
+            }
+            start += HEADER_LENGTH + length;
+        }
+        if (start == end) {
+            clear();
+        }
+    }
+
+    private boolean offer(
+            final int kind,
+            final long first,
+            final long second,
+            final long third,
+            final int code,
+            final DirectBuffer bytes,
+            final int offset,
+            final int length) {
+        return switch (kind) {
+            case COMMAND -> egress.offerCommandReply(first, second, code, bytes, offset, length);
+            case SESSION_OPENED -> egress.offerSessionOpened(gatewayId, first, second, third, code);
+            default -> egress.offerReply(first, second, code, bytes, offset, length);
+        };
     }
 
     /** @throws IllegalArgumentException if a response of this length could never be sent */

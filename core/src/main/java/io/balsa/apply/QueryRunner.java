@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class QueryRunner {
     private final ReadQueue reads;
     private final MachineCalls calls;
-    private final ResponseBuffer response;
     private final PendingReply reply;
     private final EventSender events;
     private final SessionUsers users;
-    private final int maxResponseLength;
+    private final ApplyMemory memory;
     private final AtomicLong count = new AtomicLong();
     /** Whether {@link #answer} was called since the last {@link #run}. */
     private boolean isAnswering;
@@ -46,23 +46,38 @@ final class QueryRunner {
     QueryRunner(
             final ReadQueue reads,
             final MachineCalls calls,
-            final ResponseBuffer response,
             final PendingReply reply,
             final EventSender events,
             final SessionUsers users,
-            final int maxResponseLength) {
+            final ApplyMemory memory) {
         this.reads = reads;
         this.calls = calls;
-        this.response = response;
         this.reply = reply;
         this.events = events;
         this.users = users;
-        this.maxResponseLength = maxResponseLength;
+        this.memory = memory;
     }
 
     /** Sets the action that wakes the duty cycle for a late answer. */
     void wakeWith(final Runnable action) {
         wakeCycle = action;
+    }
+
+    void wake() {
+        wakeCycle.run();
+    }
+
+    /** See {@link ReadQueue#trim}. */
+    void trim() {
+        reads.trim();
+        if (proven != null) {
+            proven.trim();
+        }
+    }
+
+    /** Discards all queries and answers, and returns their memory. */
+    void close() {
+        CloseHelper.closeAll(reads::clear, proven == null ? null : proven::clear, late);
     }
 
     /** Makes {@link #answer} put its queries into a queue, for the next {@link #run}. */
@@ -80,12 +95,13 @@ final class QueryRunner {
     boolean hasWork(final long appliedIndex) {
         final LateAnswers answers = late;
         return (answers != null && answers.canStartWaiting())
-                || (isReady() && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
+                || ((answers == null || answers.hasRoom())
+                        && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
     }
 
     private boolean isReady() {
         final LateAnswers answers = late;
-        return reply.isSent() && events.isReady() && (answers == null || answers.hasRoom());
+        return reply.hasRoom() && events.isReady() && (answers == null || answers.hasRoom());
     }
 
     /** Returns the number of executed queries, not counting rejected ones. */
@@ -118,7 +134,7 @@ final class QueryRunner {
             return 0;
         }
         limit.begin();
-        while (limit.isOpen() && reply.isSent() && answers.canStartWaiting()) {
+        while (limit.isOpen() && reply.hasRoom() && answers.canStartWaiting()) {
             answers.startWaiting(reply);
             limit.onDone();
         }
@@ -159,7 +175,8 @@ final class QueryRunner {
 
     private void refuse() {
         if (reads.isLocal()) {
-            response.open(maxResponseLength);
+            final ResponseBuffer response = calls.response();
+            response.open(memory.maxResponseLength);
             response.explain(ReadQueue.TOO_OLD);
             reply.request(reads.connectionId(), reads.correlationId(), ResponseStatus.TOO_OLD, response.sendLength());
         } else {
@@ -206,7 +223,8 @@ final class QueryRunner {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        response.open(maxResponseLength);
+        final ResponseBuffer response = calls.response();
+        response.open(memory.maxResponseLength);
         runningConnectionId = connectionId;
         runningCorrelationId = correlationId;
         runningIndex = appliedIndex;
@@ -229,7 +247,7 @@ final class QueryRunner {
         }
         LateAnswers answers = late;
         if (answers == null) {
-            answers = new LateAnswers(calls, maxResponseLength, wakeCycle);
+            answers = new LateAnswers(calls, memory, wakeCycle);
             late = answers;
         }
         answers.add(

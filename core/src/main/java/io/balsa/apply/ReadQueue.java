@@ -1,20 +1,28 @@
 package io.balsa.apply;
 
+import io.balsa.pool.BufferPool;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds linearizable queries until they may be executed. Each query waits until a majority has confirmed that the
  * leader is still the leader. The query then waits until the state machine has applied all entries that were committed
  * when the query arrived (dissertation, section 6.4).
  *
- * <p>The queue is an off-heap ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may
+ * <p>The queue is a ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may
  * have the same read id, and read ids never decrease. The outcome of a query (the index to wait for, or a rejection) is
  * written into the query's record, so outcomes need no further space. Each query leaves the queue exactly once: it is
  * executed or rejected.
+ *
+ * <p>With a pool, an empty queue has no ring. The producer replaces a full ring with a larger copy, in which each record keeps its position.
+ * The consumer may still be reading the old ring, so that ring returns to the pool only in {@link #trim}.
  *
  * <p>Threading: one producer thread ({@link #offer}, {@link #onReady}, {@link #onRefused}, {@link #refuseBeyond}, {@link #refuseOverdue})
  * and one consumer thread ({@link #next}, the accessors, {@link #remove}), which may be the same. The producer owns {@code tail}. It
@@ -27,7 +35,16 @@ public final class ReadQueue {
             "the state of this node may be older than the query allows: the node either cannot reach the"
                     + " leader, or is loading a snapshot; ask another node, or allow an older state";
 
-    private final UnsafeBuffer ring;
+    /** A queue gets a ring of this length even if other groups have exhausted the pool. */
+    private static final int GUARANTEED_BYTES = 1024;
+
+    private final @Nullable BufferPool pool;
+    private volatile UnsafeBuffer ring;
+    private @Nullable List<UnsafeBuffer> oldRings;
+
+    /** The ring that contains the current record. Owned by the consumer. */
+    private UnsafeBuffer currentRing = BufferPool.NONE;
+
     private final int capacity;
     private final int maxQueryLength;
     /** Position of the next record to write. Positions only increase; their low bits are the offset in the ring. */
@@ -54,6 +71,10 @@ public final class ReadQueue {
      * @param maxQueryLength maximum length of a query in bytes, at least 0
      */
     public ReadQueue(final int capacityBytes, final int maxQueryLength) {
+        this(capacityBytes, maxQueryLength, null);
+    }
+
+    ReadQueue(final int capacityBytes, final int maxQueryLength, final @Nullable BufferPool pool) {
         if (!BitUtil.isPowerOfTwo(capacityBytes) || capacityBytes < minCapacity(maxQueryLength)) {
             throw new IllegalArgumentException("the capacity of the read queue must be a power of two,"
                     + " and must hold two queries of maximum length: capacityBytes=" + capacityBytes
@@ -61,7 +82,10 @@ public final class ReadQueue {
                     + "; give it at least "
                     + minCapacity(maxQueryLength) + " bytes");
         }
-        ring = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacityBytes, BitUtil.CACHE_LINE_LENGTH));
+        this.pool = pool;
+        ring = pool != null
+                ? BufferPool.NONE
+                : new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacityBytes, BitUtil.CACHE_LINE_LENGTH));
         capacity = capacityBytes;
         this.maxQueryLength = maxQueryLength;
     }
@@ -138,13 +162,14 @@ public final class ReadQueue {
         checkOffer(readId, length);
         final int recordLength = ReadRecord.alignedLength(length);
         long position = tail.getPlain();
-        final int untilEnd = capacity - place(position);
-        final int padding = untilEnd < recordLength ? untilEnd : 0;
-        if (position + padding + recordLength - head.getAcquire() > capacity) {
-            return false;
+        while (position + paddingBefore(position, recordLength) + recordLength - head.getAcquire() > ring.capacity()) {
+            if (!tryGrow(recordLength)) {
+                return false;
+            }
         }
+        final int padding = paddingBefore(position, recordLength);
         if (padding > 0) {
-            ring.putLong(place(position) + ReadRecord.READ_ID_OFFSET, ReadRecord.PADDING);
+            ring.putLong(place(position) + ReadRecord.READ_ID_OFFSET, -padding);
             position += padding;
         }
         final int record = place(position);
@@ -200,10 +225,7 @@ public final class ReadQueue {
     public void refuseBeyond(final long index) {
         long position = head.getAcquire();
         while (position != pendingPosition) {
-            if (isPadding(position)) {
-                position += capacity - place(position);
-                continue;
-            }
+            position += paddingAt(ring, position);
             final int record = place(position);
             if (ring.getLong(record + ReadRecord.OUTCOME_OFFSET) > index) {
                 ring.putLongRelease(record + ReadRecord.OUTCOME_OFFSET, ReadRecord.REFUSED);
@@ -224,46 +246,45 @@ public final class ReadQueue {
         if (position == end) {
             return false;
         }
-        if (isPadding(position)) {
-            position += capacity - place(position);
-        }
-        final long outcome = ring.getLongAcquire(place(position) + ReadRecord.OUTCOME_OFFSET);
+        currentRing = ring;
+        position += paddingAt(currentRing, position);
+        final long outcome = currentRing.getLongAcquire(placeIn(currentRing, position) + ReadRecord.OUTCOME_OFFSET);
         if (outcome == ReadRecord.PENDING || outcome > appliedIndex) {
             return false;
         }
         currentPosition = position;
-        current = place(position);
+        current = placeIn(currentRing, position);
         return true;
     }
 
     /** Returns whether the current query was rejected. */
     public boolean isRefused() {
-        return ring.getLong(current + ReadRecord.OUTCOME_OFFSET) == ReadRecord.REFUSED;
+        return currentRing.getLong(current + ReadRecord.OUTCOME_OFFSET) == ReadRecord.REFUSED;
     }
 
     /** Returns whether the current query is a request for events. */
     boolean isEventRequest() {
-        return ring.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.EVENTS;
+        return currentRing.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.EVENTS;
     }
 
     /** Returns whether the current query was added by {@link #offerLocal}. */
     boolean isLocal() {
-        return ring.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.LOCAL_QUERY;
+        return currentRing.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.LOCAL_QUERY;
     }
 
     /** Returns the id of the connection that sent the query. */
     public long connectionId() {
-        return ring.getLong(current + ReadRecord.CONNECTION_ID_OFFSET);
+        return currentRing.getLong(current + ReadRecord.CONNECTION_ID_OFFSET);
     }
 
     /** Returns the number that the client gave to the query. */
     public long correlationId() {
-        return ring.getLong(current + ReadRecord.CORRELATION_ID_OFFSET);
+        return currentRing.getLong(current + ReadRecord.CORRELATION_ID_OFFSET);
     }
 
     /** Returns the buffer that contains the current query. */
     public DirectBuffer buffer() {
-        return ring;
+        return currentRing;
     }
 
     /** Returns the offset of the current query in {@link #buffer()}. */
@@ -273,7 +294,7 @@ public final class ReadQueue {
 
     /** Returns the length of the current query in bytes. */
     public int length() {
-        return ring.getInt(current + ReadRecord.LENGTH_OFFSET);
+        return currentRing.getInt(current + ReadRecord.LENGTH_OFFSET);
     }
 
     /**
@@ -303,7 +324,7 @@ public final class ReadQueue {
     private void settle(final long readId, final long outcome) {
         final long end = tail.getPlain();
         while (pendingPosition != end) {
-            final long padding = isPadding(pendingPosition) ? capacity - place(pendingPosition) : 0;
+            final long padding = paddingAt(ring, pendingPosition);
             final int record = place(pendingPosition + padding);
             if (ring.getLong(record + ReadRecord.READ_ID_OFFSET) > readId) {
                 return;
@@ -314,11 +335,64 @@ public final class ReadQueue {
         }
     }
 
-    private boolean isPadding(final long position) {
-        return ring.getLong(place(position) + ReadRecord.READ_ID_OFFSET) == ReadRecord.PADDING;
+    /** Returns unused memory to the pool. The producer calls this while the consumer is not running. */
+    public void trim() {
+        if (pool == null || ring.capacity() == 0) {
+            return;
+        }
+        while (oldRings != null && !oldRings.isEmpty()) {
+            pool.release(oldRings.remove(oldRings.size() - 1));
+        }
+        currentRing = BufferPool.NONE;
+        if (head.getPlain() == tail.getPlain()) {
+            pool.release(ring);
+            ring = BufferPool.NONE;
+            head.setPlain(0);
+            tail.setPlain(0);
+            pendingPosition = 0;
+        }
+    }
+
+    /** Discards all queries. Threading: as {@link #trim}. */
+    public void clear() {
+        pendingPosition = tail.getPlain();
+        head.setPlain(pendingPosition);
+        trim();
+    }
+
+    private boolean tryGrow(final int recordLength) {
+        final UnsafeBuffer old = ring;
+        final int length = Math.max(recordLength, 2 * old.capacity());
+        if (pool == null || old.capacity() >= capacity || (length > GUARANTEED_BYTES && pool.isExhausted())) {
+            return false;
+        }
+        final UnsafeBuffer larger = pool.take(length);
+        if (old.capacity() > 0) {
+            // The records lie in two laps of the old ring at most.
+            final long lap = head.getAcquire() & -old.capacity();
+            larger.putBytes(placeIn(larger, lap), old, 0, old.capacity());
+            larger.putBytes(placeIn(larger, lap + old.capacity()), old, 0, old.capacity());
+            oldRings = Objects.requireNonNullElseGet(oldRings, ArrayList::new);
+            oldRings.add(old);
+        }
+        ring = larger;
+        return true;
+    }
+
+    private int paddingBefore(final long position, final int recordLength) {
+        final int untilEnd = ring.capacity() - place(position);
+        return untilEnd < recordLength ? untilEnd : 0;
+    }
+
+    private static long paddingAt(final UnsafeBuffer memory, final long position) {
+        return Math.max(0, -memory.getLong(placeIn(memory, position) + ReadRecord.READ_ID_OFFSET));
     }
 
     private int place(final long position) {
-        return (int) position & (capacity - 1);
+        return placeIn(ring, position);
+    }
+
+    private static int placeIn(final UnsafeBuffer memory, final long position) {
+        return (int) position & (memory.capacity() - 1);
     }
 }

@@ -14,7 +14,7 @@ import org.agrona.BitUtil;
  * </pre>
  *
  * <p>Native byte order. A record starts at a multiple of {@link #ALIGNMENT} bytes and does not wrap around the end of the queue. If a
- * record does not fit before the end of the queue, {@link #PADDING} is written in place of its {@code readId}. The reader then continues at
+ * record does not fit before the end of the queue, minus the length of the rest is written in place of its {@code readId}. The reader then continues at
  * the start. Only {@code outcome} changes later, from {@link #PENDING} to an index or to {@link #REFUSED}. If {@code outcome} is an index
  * that is not applied yet, it may still change to {@link #REFUSED}.
  *
@@ -37,8 +37,6 @@ final class ReadRecord {
     /** Value of {@code kind}: a local query, which accepts a state that is not up to date. */
     static final int LOCAL_QUERY = 2;
 
-    /** Value of {@code readId} that marks padding: the rest of the queue's memory holds no records. */
-    static final long PADDING = -1;
     /** Value of {@code outcome}: not known yet. An outcome of 0 or more is the index that must be applied before the query runs. */
     static final long PENDING = -1;
     /** Value of {@code outcome}: the node cannot execute the query. */

@@ -3,6 +3,7 @@ package io.balsa.apply;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.timer.PagedArray;
 import io.balsa.apply.timer.TimerQueue;
+import io.balsa.apply.timer.TimerSet;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
@@ -26,7 +27,7 @@ final class ReplicatedClock implements Timers {
 
     private final @Nullable TimedStateMachine machine;
     private final MachineCalls calls;
-    private final TimerQueue timers = new TimerQueue();
+    private final TimerSet timers = new TimerSet();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder entry = new TimeEntryDecoder();
     private final long maxTimers;

@@ -23,7 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * blocks are also connected through {@code next}.
  *
  * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
- * are small, because allocating a chunk fills it with zeroes, and this blocks the caller.
+ * are small, because allocating a chunk fills it with zeroes, and this blocks the caller. Without reserved memory, the first
+ * chunk is on the heap, and grows from a few blocks.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
@@ -73,7 +74,7 @@ final class ReplyStore {
 
     /** Returns the size of all allocated memory in bytes. */
     long reservedBytes() {
-        return (long) chunks.length * CHUNK_LENGTH;
+        return chunks.length == 1 ? chunks[0].capacity() : (long) chunks.length * CHUNK_LENGTH;
     }
 
     /** Stores a copy of a reply and returns its id. */
@@ -162,8 +163,12 @@ final class ReplyStore {
             freeBlock = next(reused);
             return reused;
         }
-        if (freshBlock >> CHUNK_SHIFT == chunks.length) {
+        if (chunks.length == 0) {
+            chunks = new UnsafeBuffer[] {new UnsafeBuffer(new byte[4 * BLOCK_LENGTH])};
+        } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
+        } else if (positionOf(freshBlock) == chunks[0].capacity()) {
+            chunks[0].wrap(Arrays.copyOf(chunks[0].byteArray(), 2 * chunks[0].capacity()));
         }
         return freshBlock++;
     }

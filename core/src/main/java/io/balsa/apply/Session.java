@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 final class Session {
+    private static final int LEAST_SLOTS = 4;
+
     /**
      * Neighbours of this session in the session table's list, which is ordered by last use. {@link SessionTable}
      * maintains them.
@@ -35,8 +37,8 @@ final class Session {
     /** Highest applied sequence number. No reply is stored for a higher sequence number. */
     private long newestSequence;
     /**
-     * Ids of the replies. The low bits of a sequence number are its index in this array. The array has at least {@code window} elements, so
-     * each sequence number of a window has its own element.
+     * Ids of the replies. The low bits of a sequence number are its index in this array. The array grows until it has an
+     * element for each sequence number after the acknowledged one, up to the newest.
      */
     private int[] replies = new int[0];
 
@@ -44,16 +46,22 @@ final class Session {
 
     /** Starts a session. The object may be reused after {@link #clear}. */
     void open(final long sessionId, final int sessionWindow) {
-        final int slots = BitUtil.findNextPositivePowerOfTwo(sessionWindow);
-        if (replies.length < slots) {
-            replies = new int[slots];
-        }
         id = sessionId;
         window = sessionWindow;
         owner = null;
-        mask = replies.length - 1;
         ackedSequence = 0;
         newestSequence = 0;
+    }
+
+    /** Makes room for the replies to this many commands after the acknowledged one. */
+    void reserve(final int count) {
+        if (count <= replies.length) {
+            return;
+        }
+        final int[] larger = new int[BitUtil.findNextPositivePowerOfTwo(Math.max(LEAST_SLOTS, count))];
+        forEachReply((sequence, reply) -> larger[(int) sequence & (larger.length - 1)] = reply);
+        replies = larger;
+        mask = larger.length - 1;
     }
 
     long id() {
@@ -97,11 +105,12 @@ final class Session {
 
     /** Returns the id of the reply to a command in the window, or {@link ReplyStore#NONE} if the command was not applied. */
     int reply(final long sequence) {
-        return replies[slot(sequence)];
+        return sequence > newestSequence ? ReplyStore.NONE : replies[slot(sequence)];
     }
 
     /** Stores the reply of an applied command. The sequence number must be in the session's window. */
     void keep(final long sequence, final int reply) {
+        reserve((int) (sequence - ackedSequence));
         replies[slot(sequence)] = reply;
         newestSequence = Math.max(newestSequence, sequence);
     }

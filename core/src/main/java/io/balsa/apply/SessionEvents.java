@@ -128,4 +128,8 @@ final class SessionEvents implements Events {
     interface QueueVisitor {
         void onQueue(long sessionId, EventQueue queue);
     }
+
+    MachineCalls calls() {
+        return calls;
+    }
 }

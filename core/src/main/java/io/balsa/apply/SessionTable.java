@@ -59,9 +59,10 @@ public final class SessionTable {
     };
 
     private final ReplyStore replies;
+    private final boolean reservesWindows;
     private final Long2ObjectHashMap<Session> sessionById = new Long2ObjectHashMap<>();
     /** Objects of closed sessions, for reuse. */
-    private final ArrayDeque<Session> spare = new ArrayDeque<>();
+    private final ArrayDeque<Session> spare = new ArrayDeque<>(0);
     /**
      * Sentinel of the circular list of sessions, which is ordered by last use. The list wraps around here: {@code ends.newer} is the
      * least recently used session, and {@code ends.older} is the most recently used session.
@@ -82,10 +83,12 @@ public final class SessionTable {
     /**
      * Creates an empty table.
      *
-     * @param initialReplyBytes memory to reserve for replies at the start, in bytes, at least 0; it grows if necessary
+     * @param initialReplyBytes memory to reserve for replies at the start, in bytes, at least 0; it grows if necessary. With
+     *     0, sessions reserve no memory for their windows either
      */
     public SessionTable(final long initialReplyBytes) {
         replies = new ReplyStore(initialReplyBytes);
+        reservesWindows = initialReplyBytes > 0;
     }
 
     /** Sets the only listener. */
@@ -331,6 +334,7 @@ public final class SessionTable {
         final Session reused = spare.pollLast();
         final Session session = reused == null ? new Session() : reused;
         session.open(sessionId, window);
+        session.reserve(reservesWindows ? window : 0);
         sessionById.put(sessionId, session);
         linkNewest(session);
         return session;

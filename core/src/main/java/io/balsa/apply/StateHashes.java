@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the agent need not check after each
  * entry whether a hash is due.
  *
- * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after construction.
+ * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after {@link #reserve}.
  */
 public final class StateHashes {
     /** Result if there is no hash. */
@@ -31,12 +31,14 @@ public final class StateHashes {
     private static final int MARK_SHIFT = 48;
     private static final long MARK = 0xB5A1;
 
+    private static final long[] EMPTY = {};
+
     private final StateMachine stateMachine;
     private final MachineCalls calls;
     private final int commandVersion;
     private final HashPace pace = new HashPace();
-    private final long[] indexes = new long[KEPT];
-    private final long[] hashes = new long[KEPT];
+    private long[] indexes = EMPTY;
+    private long[] hashes = EMPTY;
     private long interval;
     private long nextIndex = Long.MAX_VALUE;
     private int newestSlot;
@@ -75,7 +77,7 @@ public final class StateHashes {
 
     /** Returns the index of the newest hash, 0 if there is none. */
     public long newestIndex() {
-        return indexes[newestSlot];
+        return indexes.length == 0 ? 0 : indexes[newestSlot];
     }
 
     /**
@@ -83,7 +85,7 @@ public final class StateHashes {
      * the hash is no longer kept.
      */
     public long at(final long index) {
-        for (int slot = 0; slot < KEPT; slot++) {
+        for (int slot = 0; slot < indexes.length; slot++) {
             if (indexes[slot] == index) {
                 return hashes[slot];
             }
@@ -98,6 +100,14 @@ public final class StateHashes {
 
     private static boolean isMarked(final long hash) {
         return hash >>> MARK_SHIFT == MARK;
+    }
+
+    /** Allocates the memory for the hashes. Otherwise the first hash does that. */
+    void reserve() {
+        if (indexes.length == 0) {
+            indexes = new long[KEPT];
+            hashes = new long[KEPT];
+        }
     }
 
     /** Returns the index at which the next hash is taken. No later entry may be applied before {@link #onApplied} was called. */
@@ -126,6 +136,7 @@ public final class StateHashes {
             return;
         }
         if (hash != NONE) {
+            reserve();
             newestSlot = (newestSlot + 1) % KEPT;
             indexes[newestSlot] = appliedIndex;
             hashes[newestSlot] = hash;

@@ -1,5 +1,6 @@
 package io.balsa.pool;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: thread-safe.
  */
 public final class BufferPool {
+    /** An empty buffer, for a user that has borrowed nothing. */
+    public static final UnsafeBuffer NONE = new UnsafeBuffer(ByteBuffer.allocate(0));
+
     private static final int LEAST_BYTES = 256;
 
     private final long limitBytes;
@@ -64,7 +68,7 @@ public final class BufferPool {
         return buffer;
     }
 
-    /** Takes a buffer back. A caller that has borrowed nothing may pass an empty buffer. */
+    /** Takes a buffer back. Ignores {@link #NONE}. */
     public void release(final UnsafeBuffer buffer) {
         if (buffer.capacity() > 0) {
             keep(buffer);

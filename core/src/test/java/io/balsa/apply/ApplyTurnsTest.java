@@ -32,7 +32,6 @@ class ApplyTurnsTest {
     private final EgressLog answers = new EgressLog();
     private final List<String> commands = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
-    private final ApplyThread thread = new ApplyThread(BATCH, 100, () -> {});
     private final ApplyAgent agent = new ApplyAgent(
             log.cursor(),
             new Machine(),
@@ -43,7 +42,9 @@ class ApplyTurnsTest {
             TestLog.GATEWAY_ID,
             BATCH,
             400);
-    private final ApplyTurns turns = agent.runOn(thread);
+    private final ApplyPool pool = new ApplyPool(agent.memory(), 1, 100);
+    private final ApplyThread thread = pool.threads().get(0);
+    private final ApplyTurns turns = agent.runOn(pool);
     private final long session = log.open(8, 8);
     private Runnable atBatchEnd = () -> {};
     private Consumer<ResponseWriter> atQuery = response -> {};

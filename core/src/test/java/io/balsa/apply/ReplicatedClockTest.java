@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.timer.PagedArray;
 import io.balsa.consensus.membership.Membership;
@@ -227,7 +228,7 @@ class ReplicatedClockTest {
     @Test
     void shouldHaveRoomOnlyBelowTheLimitOfTimers() {
         final Replica machine = new Replica();
-        final ReplicatedClock clock = new ReplicatedClock(machine, new MachineCalls(machine), 2);
+        final ReplicatedClock clock = new ReplicatedClock(machine, new MachineCalls(machine, new CallScratch(1)), 2);
         final PagedArray timers = new PagedArray();
         timers.ensureLongs(4);
         for (int i = 0; i < 4; i++) {

@@ -40,7 +40,7 @@ class ReplyStoreTest {
             store.free(store.store(0, bytes, 0, 1000));
         }
 
-        assertThat(store.reservedBytes()).isEqualTo(reserved).isEqualTo(CHUNK_LENGTH);
+        assertThat(store.reservedBytes()).isEqualTo(reserved).isEqualTo(2048);
         assertThat(store.usedBytes()).isZero();
     }
 

@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
@@ -140,7 +141,8 @@ class SessionEventsTest {
     @Test
     void shouldForgetAClientThatDoesNotWaitWhenItsSessionEnds() {
         final SessionTable sessions = new SessionTable(0);
-        final SessionEvents events = new SessionEvents(sessions, new MachineCalls(new JournalMachine()));
+        final SessionEvents events =
+                new SessionEvents(sessions, new MachineCalls(new JournalMachine(), new CallScratch(1)));
         final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
         sessions.open(1, 1, 1, 0);
         events.addQueue(1, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);
@@ -159,7 +161,8 @@ class SessionEventsTest {
     @Test
     void shouldSendOnlySomeAnswersPerCycle() {
         final SessionTable sessions = new SessionTable(0);
-        final SessionEvents events = new SessionEvents(sessions, new MachineCalls(new JournalMachine()));
+        final SessionEvents events =
+                new SessionEvents(sessions, new MachineCalls(new JournalMachine(), new CallScratch(1)));
         final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
         for (int sessionId = 1; sessionId <= 5; sessionId++) {
             sessions.open(sessionId, 1, 5, 0);

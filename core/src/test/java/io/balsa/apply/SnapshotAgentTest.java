@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
@@ -232,7 +233,7 @@ class SnapshotAgentTest {
         replica.applyUntil(100);
         final SnapshotHead head = store.nextHead(100, replica.apply.appliedTerm(), MEMBERSHIP);
         final SessionTable sessions = new SessionTable(0);
-        final MachineCalls calls = new MachineCalls(new JournalMachine());
+        final MachineCalls calls = new MachineCalls(new JournalMachine(), new CallScratch(1));
         final SessionImage image = SessionImage.of(sessions, new SessionEvents(sessions, calls));
         agent.offer(new AppliedSnapshot(head, null, image, new FailingView(problem)));
 

@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
@@ -117,7 +118,7 @@ class StateHashesTest {
 
     /** The hashes of a node, and its state machine. */
     private static final class Node implements StateMachine {
-        private final StateHashes hashes = new StateHashes(this, new MachineCalls(this));
+        private final StateHashes hashes = new StateHashes(this, new MachineCalls(this, new CallScratch(1)));
         /** The intervals after which {@link #stateHash} was called. */
         private final List<Long> hashed = new ArrayList<>();
 

@@ -47,16 +47,16 @@ public final class MachineCalls {
     private static final int MOST_CAUSES = 100;
 
     private final StateMachine stateMachine;
-    private final UnsafeBuffer question = new UnsafeBuffer(0, 0);
     private final ThrownExceptions exceptions = new ThrownExceptions();
-    private final RunningCall running = new RunningCall();
+    private CallScratch scratch;
     /** Null for a state machine in memory. */
     private @Nullable CallEffects effects;
 
     private boolean isApplying;
     private final AtomicLong failedCount = new AtomicLong();
 
-    public MachineCalls(final StateMachine stateMachine) {
+    public MachineCalls(final StateMachine stateMachine, final CallScratch scratch) {
+        this.scratch = scratch;
         this.stateMachine = stateMachine;
     }
 
@@ -65,7 +65,16 @@ public final class MachineCalls {
     }
 
     public RunningCall running() {
-        return running;
+        return scratch.running();
+    }
+
+    public ResponseBuffer response() {
+        return scratch.response();
+    }
+
+    /** Called by a thread before it makes calls. */
+    public void use(final CallScratch ofThread) {
+        scratch = ofThread;
     }
 
     /** Records the effects of all later calls. While the effects are replayed, they replace the calls. */
@@ -120,6 +129,7 @@ public final class MachineCalls {
      *     nodes
      */
     public ResponseStatus apply(final CommittedCommand command, final ResponseBuffer response) {
+        scratch.onCommand();
         return endCall(isReplaying() ? ResponseStatus.OK : callApply(command, response), response);
     }
 
@@ -205,11 +215,11 @@ public final class MachineCalls {
 
     private void beginApplying(final ServiceCall kind) {
         isApplying = true;
-        running.begin(kind);
+        running().begin(kind);
     }
 
     private void endApplying() {
-        running.end();
+        running().end();
         isApplying = false;
     }
 
@@ -217,8 +227,9 @@ public final class MachineCalls {
      * Calls {@link StateMachine#canTake}. If this throws, the command must not be added to the log, because applying it could throw, too.
      */
     public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
+        final UnsafeBuffer question = scratch.question;
         question.wrap(buffer, offset, length);
-        running.begin(ServiceCall.ADMISSION);
+        running().begin(ServiceCall.ADMISSION);
         try {
             return stateMachine.canTake(question, 0, length, pendingBytes);
         } catch (final Throwable e) {
@@ -226,23 +237,23 @@ public final class MachineCalls {
             onFailed("when it was asked to accept a command, which was therefore rejected", e);
             return false;
         } finally {
-            running.end();
+            running().end();
         }
     }
 
     /** Calls {@link DiskStateMachine#isDiskFull}. Returns false for a state machine in memory. */
     public boolean isDiskFull() {
-        running.begin(ServiceCall.ADMISSION);
+        running().begin(ServiceCall.ADMISSION);
         try {
             return stateMachine instanceof DiskStateMachine onDisk && onDisk.isDiskFull();
         } finally {
-            running.end();
+            running().end();
         }
     }
 
     /** Lets the state machine begin a snapshot or a checkpoint. If this throws, returns a view that fails when it is written. */
     public @Nullable StateSnapshot beginSnapshot(final Supplier<@Nullable StateSnapshot> call) {
-        running.begin(ServiceCall.SNAPSHOT);
+        running().begin(ServiceCall.SNAPSHOT);
         try {
             return call.get();
         } catch (final Exception e) {
@@ -251,7 +262,7 @@ public final class MachineCalls {
             }
             return new FailedView(e);
         } finally {
-            running.end();
+            running().end();
         }
     }
 
@@ -273,15 +284,17 @@ public final class MachineCalls {
             final int length,
             final ResponseBuffer response,
             final long appliedIndex) {
+        final UnsafeBuffer question = scratch.question;
         question.wrap(buffer, offset, length);
-        running.beginQuery(connectionId);
+        scratch.onQuery();
+        running().beginQuery(connectionId);
         try {
             stateMachine.query(user, question, 0, length, response);
             return response.status();
         } catch (final Throwable e) {
             return onQueryFailed(e, response, appliedIndex);
         } finally {
-            running.endQuery();
+            running().endQuery();
             if (BorrowedViews.REVOKED) {
                 question.wrap(0, 0);
             }

@@ -36,6 +36,11 @@ public final class ResponseBuffer implements ResponseWriter {
         memory = new UnsafeBuffer(StateMemory.collected(maxResponseLength, BitUtil.CACHE_LINE_LENGTH));
     }
 
+    /** Creates a buffer without memory. The caller must wrap {@link #bytes} around some. */
+    public ResponseBuffer() {
+        memory = new UnsafeBuffer(0, 0);
+    }
+
     /** Starts an empty response that may grow to the given length. */
     public void open(final int maxResponseLength) {
         capacity = maxResponseLength;

@@ -1,5 +1,6 @@
 package io.balsa.apply.call;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class ThrownExceptions {
     private static final int MOST_IN_DOUBT = KEPT / 8;
 
     private final AtomicLong totalCount = new AtomicLong();
-    /** A ring of the indexes of entries with exceptions. It is allocated at the first exception. */
+    /** A ring of the indexes of entries with exceptions. It grows with them. */
     private long[] indexes = {};
     /** The number of exceptions of each entry. One entry may expire many timers. */
     private int[] counts = {};
@@ -67,9 +68,9 @@ public final class ThrownExceptions {
     }
 
     private void remember(final long index) {
-        if (indexes.length == 0) {
-            indexes = new long[KEPT];
-            counts = new int[KEPT];
+        if (newestSlot + 1 >= indexes.length && indexes.length < KEPT) {
+            indexes = Arrays.copyOf(indexes, Math.max(2, 2 * indexes.length));
+            counts = Arrays.copyOf(counts, indexes.length);
         }
         if (indexes[newestSlot] != index) {
             newestSlot = (newestSlot + 1) % KEPT;

@@ -1,5 +1,7 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.ApplyMemory;
+import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyThread;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
@@ -70,6 +72,8 @@ public final class Host implements AutoCloseable {
     private final SegmentAgent segmentAgent;
     private final LogSyncAgent syncAgent;
     private final IdleStrategy syncIdleStrategy;
+    private final ApplyMemory applyMemory;
+    private final @Nullable ApplyPool applyPool;
     private final @Nullable ApplyThread applyThread;
     private final SnapshotThread snapshotThread;
     private final ClientPort clientPort;
@@ -102,7 +106,11 @@ public final class Host implements AutoCloseable {
             replicas = new Replicas(config, clock, arrivals::wakeUp);
             snapshotThread = new SnapshotThread(
                     PartSettings.snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), clock, false);
-            applyThread = PartSettings.hasApplyThread(config, service) ? newApplyThread() : null;
+            applyMemory = PartSettings.applyMemory(config, false);
+            applyPool = PartSettings.hasApplyThread(config, service)
+                    ? new ApplyPool(applyMemory, 1, config.getInt(NodeSetting.MAX_COMMAND_BYTES))
+                    : null;
+            applyThread = applyPool == null ? null : applyPool.threads().get(0);
 
             final NodeStorage storage = closing(HostFiles.openNode(environment, config, this::onSynced));
             recovery = NodeRecovery.open(environment.disk(), config, storage);
@@ -138,7 +146,6 @@ public final class Host implements AutoCloseable {
             replica = new Replica(parts, services, transport);
             replicas.add(slot, replica);
             opened.push(replica::closeTurns);
-            parts.apply().wakeWith(arrivals::wakeUp);
             clientPort.guardSessions(replica.sessionOwners());
             parts.apply().users().useConnections(clientPort::userOf);
 
@@ -191,11 +198,6 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    private ApplyThread newApplyThread() {
-        return new ApplyThread(
-                config.getInt(NodeSetting.APPLY_BATCH), config.getInt(NodeSetting.MAX_COMMAND_BYTES), arrivals::wakeUp);
-    }
-
     /** Returns a strategy that spins for {@code idle.spin.us} before it parks. */
     IdleStrategy spinningBefore(final ParkUntil park) {
         final long spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
@@ -214,7 +216,8 @@ public final class Host implements AutoCloseable {
                 addresses,
                 networkCounters,
                 stageTimes,
-                applyThread);
+                applyMemory,
+                applyPool);
     }
 
     private Transport openTransport(final ReplicaParts parts) {

@@ -1,6 +1,7 @@
 package io.balsa.node.replica;
 
-import io.balsa.apply.ApplyThread;
+import io.balsa.apply.ApplyMemory;
+import io.balsa.apply.ApplyPool;
 import io.balsa.client.EgressRing;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.replica.members.Addresses;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeMs time of day of this machine, in milliseconds since 1970
  * @param replies takes the answers to clients
  * @param gatewayId identifies the requests that came through the host's client port
- * @param applyThread null if the state machine runs in the duty cycle
+ * @param applyPool null if all state machines run in the duty cycle
  */
 public record HostServices(
         boolean hasGroups,
@@ -30,4 +31,5 @@ public record HostServices(
         Addresses addresses,
         NetworkCounters networkCounters,
         StageRecorder stageTimes,
-        @Nullable ApplyThread applyThread) {}
+        ApplyMemory applyMemory,
+        @Nullable ApplyPool applyPool) {}

@@ -17,10 +17,9 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.PeerOrigins;
-import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
@@ -61,15 +60,20 @@ public final class NodeRecovery {
 
     /** Finds the newest snapshot of a replica, and makes its log continue from there. */
     public static NodeRecovery open(final Disk disk, final NodeConfig config, final ReplicaStorage storage) {
-        final SnapshotStore snapshots = SnapshotStore.open(
-                disk,
-                storage.directory(),
-                storage.identity(),
-                new SnapshotConfig(
-                        config.getInt(NodeSetting.SNAPSHOT_CHUNK_BYTES),
-                        config.getInt(NodeSetting.SNAPSHOT_RETAINED),
-                        config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
-                storage.log().baseIndex());
+        return open(
+                config,
+                storage,
+                SnapshotStore.open(
+                        disk,
+                        storage.directory(),
+                        storage.identity(),
+                        PartSettings.snapshotConfig(config),
+                        storage.log().baseIndex()));
+    }
+
+    /** Like the other {@code open}, with snapshots that the caller has opened. */
+    public static NodeRecovery open(
+            final NodeConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
         snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
         // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
         discardIfOfOtherLog(snapshots, storage, storage.openOrigin(Origin.NONE::number));

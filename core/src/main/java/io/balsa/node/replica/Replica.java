@@ -1,7 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.ApplyThread;
+import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyTurns;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
@@ -79,11 +79,11 @@ public final class Replica {
         this.peers = peers;
         raft = parts.raft();
         apply = parts.apply();
-        stageTimes = host.stageTimes();
+        stageTimes = host.hasGroups() ? new StageRecorder(host.stageTimes()) : host.stageTimes();
         features.connect(peers::version);
         apply.limitTime(host.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
-        final ApplyThread applyThread = host.applyThread();
-        turns = applyThread == null ? null : apply.runOn(applyThread);
+        final ApplyPool pool = host.applyPool();
+        turns = pool != null && PartSettings.hasApplyThread(config, parts.stateMachine()) ? apply.runOn(pool) : null;
 
         versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
         sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);

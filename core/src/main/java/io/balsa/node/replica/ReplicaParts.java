@@ -110,9 +110,11 @@ public final class ReplicaParts {
                 config, handOver, status, log, host.addresses(), features::isConnected, this::isTooOld, witnessRule);
         gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));
 
-        reads = new ReadQueue(
-                config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+        reads = host.applyMemory()
+                .newReadQueue(
+                        config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
         apply = applyAgent(host);
+        apply.wakeWith(schedule()::wakeUp);
         try {
             recovery.restore(apply, raft.status());
             snapshots = new SnapshotWork(
@@ -132,13 +134,12 @@ public final class ReplicaParts {
         return new ApplyAgent(
                 log.newCursor(),
                 stateMachine,
-                new SessionTable(PartSettings.initialReplyBytes(config)),
+                new SessionTable(host.hasGroups() ? 0 : PartSettings.initialReplyBytes(config)),
                 new MembershipApplier(config.nodeId(), raft, adminRequests, this::onMembership),
                 reads,
                 host.replies(),
                 host.gatewayId(),
-                config.getInt(NodeSetting.APPLY_BATCH),
-                config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
+                host.applyMemory());
     }
 
     /** Adds the group to the router of a host with many groups. Returns the transport for its {@link Replica}, which removes it at its end. */

@@ -1,5 +1,6 @@
 package io.balsa.node.settings;
 
+import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
@@ -100,6 +101,23 @@ public final class PartSettings {
                     default ->
                         stateMachine instanceof DiskStateMachine && config.threadingMode() != ThreadingMode.INVOKER;
                 };
+    }
+
+    /** Returns the settings of snapshot files. */
+    public static SnapshotConfig snapshotConfig(final NodeConfig config) {
+        return new SnapshotConfig(
+                config.getInt(NodeSetting.SNAPSHOT_CHUNK_BYTES),
+                config.getInt(NodeSetting.SNAPSHOT_RETAINED),
+                config.get(NodeSetting.SNAPSHOT_SEND_BYTES));
+    }
+
+    /** Creates the memory for applying entries and answering queries on one loop. */
+    public static ApplyMemory applyMemory(final NodeConfig config, final boolean hasGroups) {
+        return new ApplyMemory(
+                config.getInt(NodeSetting.APPLY_BATCH),
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
+                config.getInt(NodeSetting.READ_QUEUE_BYTES),
+                hasGroups);
     }
 
     /** Returns when and how the node takes snapshots. */

@@ -1,6 +1,7 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.client.EgressRing;
+import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,7 +73,7 @@ final class SnapshotJobs {
 
     private static SnapshotSpace limitOwnLog(
             final SnapshotThread thread, final LocalReplica replica, final SnapshotAgent writer) {
-        final var log = replica.log().files();
+        final ReplicaLog log = replica.log();
         final SnapshotSpace space = new SnapshotSpace(
                 replica.store(),
                 writer,

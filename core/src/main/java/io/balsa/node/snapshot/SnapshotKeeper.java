@@ -11,7 +11,6 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.segment.QueuedLog;
 import io.balsa.pool.Permits;
 import io.balsa.snapshot.CheckpointScan;
 import io.balsa.snapshot.SnapshotFile;
@@ -86,6 +85,9 @@ final class SnapshotKeeper {
     /** Number of ticks for which a replica keeps its permit to write while another thread has its state. */
     private static final int PERMIT_TICKS = 20;
 
+    /** Number of ticks that the snapshot thread gets for a step towards a shorter shared log. */
+    private static final int RELEASE_TICKS = 5;
+
     private final int nodeId;
     private final Raft raft;
     private final ReplicaLog log;
@@ -120,8 +122,9 @@ final class SnapshotKeeper {
     private boolean isSupported = true;
     private int permitTicks;
 
-    /** The shared log needs the space of the entries up to this index; 0 once they are deleted. */
-    private long releaseIndex;
+    /** Remaining ticks until the next step of {@link #releaseSharedFiles}. */
+    private int releaseTicks;
+
     /** Number of ticks for which there has been a gap between the newest snapshot and the start of the log. */
     private int ticksWithout;
     /** Number of ticks for which {@code isFull()} has been true. */
@@ -174,6 +177,9 @@ final class SnapshotKeeper {
             onEnded(ended);
             work++;
         }
+        if (releaseTicks == 0 && holdsSharedFiles()) {
+            releaseSharedFiles();
+        }
         if (isDue()) {
             if (permit.tryTake()) {
                 take();
@@ -192,9 +198,7 @@ final class SnapshotKeeper {
      */
     void tick() {
         permitTicks = permit.isHeld() && !writer.isBusy() ? permitTicks + 1 : 0;
-        if (releaseIndex > 0 && newestIndex() >= releaseIndex) {
-            release();
-        }
+        releaseTicks = Math.max(0, releaseTicks - 1);
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
         if (ticksWithout == REPLACE_TICKS) {
             ticksWithout = 0;
@@ -209,29 +213,26 @@ final class SnapshotKeeper {
         }
     }
 
-    /** Deletes the entries up to an index, unless a member is receiving a snapshot before them. Takes a snapshot first if necessary. */
-    void releaseLog(final long index) {
-        releaseIndex = Math.max(releaseIndex, Math.min(index, apply.appliedIndex()));
-        if (newestIndex() < releaseIndex) {
-            want(releaseIndex);
-        }
+    private boolean holdsSharedFiles() {
+        return isSupported && Math.min(log.unwantedIndex(), apply.appliedIndex()) > log.baseIndex();
     }
 
-    private void release() {
-        if (store.neededAfter() >= releaseIndex) {
-            compact();
-            releaseIndex = 0;
-        } else if (!older.isBusy()) {
+    /** Takes the next step towards deleting the entries whose space a shared log needs. */
+    private void releaseSharedFiles() {
+        releaseTicks = RELEASE_TICKS;
+        final long index = Math.min(log.unwantedIndex(), apply.appliedIndex());
+        if (newestIndex() < index) {
+            want(index);
+        } else if (store.neededAfter() < index) {
             older.giveUp();
+        } else {
+            compact();
         }
     }
 
     /** Returns whether work is under way that counts ticks. */
     boolean needsTicks() {
-        return permit.isHeld()
-                || clearTicks > 0
-                || newestIndex() < log.baseIndex()
-                || (releaseIndex > 0 && newestIndex() >= releaseIndex);
+        return permit.isHeld() || clearTicks > 0 || newestIndex() < log.baseIndex() || holdsSharedFiles();
     }
 
     void close() {
@@ -364,6 +365,7 @@ final class SnapshotKeeper {
             makeRoom(!isSecondAttempt);
         }
         isSecondAttempt = false;
+        releaseTicks = error == null ? 0 : REUSE_TICKS;
         if (error != null) {
             failedIndex = ended.head().index();
             SnapshotEvents.failed(nodeId, failedIndex, error);
@@ -397,7 +399,8 @@ final class SnapshotKeeper {
         final long firstToKeep = isFull || clearTicks > 0
                 ? firstNeeded
                 : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
-        final long firstIndex = log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, releaseIndex + 1)));
+        final long firstIndex =
+                log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, log.unwantedIndex() + 1)));
         raft.onCompacted(firstIndex - 1);
     }
 

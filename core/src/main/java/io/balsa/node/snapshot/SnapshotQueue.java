@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotQueue {
     private static final int MOST_MESSAGES = 1 << 14;
     private static final int MOST_PART_BYTES = 4 << 20;
-    private static final UnsafeBuffer NO_PART = new UnsafeBuffer(ByteBuffer.allocate(0));
 
     /** The kind of a message. */
     enum Kind {
@@ -98,7 +97,7 @@ final class SnapshotQueue {
 
     /** Adds a message that contains no part of a file. */
     boolean offer(final Kind kind, final int nodeId, final SnapshotId id, final long number, final int count) {
-        return add(new Message(kind, nodeId, id, number, count, NO_PART, 0));
+        return add(new Message(kind, nodeId, id, number, count, BufferPool.NONE, 0));
     }
 
     /** Adds a message that contains a part of a file. */

@@ -33,7 +33,7 @@ public final class SnapshotRequests {
     private final SnapshotJobs jobs;
     private final AdministratorCheck administrators;
     private final EgressRing egress;
-    private final ReadQueue pending = new ReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
+    private final ReadQueue pending;
     private @Nullable SnapshotReads reads;
 
     SnapshotRequests(
@@ -43,6 +43,7 @@ public final class SnapshotRequests {
         this.jobs = jobs;
         administrators = apply.administrators();
         this.egress = egress;
+        pending = apply.memory().newReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
     }
 
     /**
@@ -106,7 +107,12 @@ public final class SnapshotRequests {
             pending.remove();
             count++;
         }
+        pending.trim();
         return count;
+    }
+
+    void close() {
+        pending.clear();
     }
 
     private boolean answer(final long index) {

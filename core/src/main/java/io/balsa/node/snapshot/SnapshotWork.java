@@ -1,7 +1,6 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.client.EgressRing;
-import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
@@ -140,11 +139,6 @@ public final class SnapshotWork {
         return exchange.isPending() || requests.isPending() || keeper.isPending();
     }
 
-    /** Deletes the applied entries up to an index, because a shared log needs their space. Takes a snapshot first if necessary. */
-    public void releaseLog(final long index) {
-        keeper.releaseLog(index);
-    }
-
     /**
      * Ends all work. Returns false while the snapshot thread may still use the state machine or the files; that thread then wakes the replica
      * for another call. After the first call, no other method may be called.
@@ -152,6 +146,7 @@ public final class SnapshotWork {
     public boolean tryClose() {
         keeper.close();
         exchange.close();
+        requests.close();
         if (!jobs.tryClose()) {
             return false;
         }

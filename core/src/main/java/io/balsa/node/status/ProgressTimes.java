@@ -21,11 +21,13 @@ public final class ProgressTimes {
      */
     private static final int SLOTS = 1024;
 
+    private static final int GROUP_SLOTS = 4;
+
     private final NanoClock clock;
-    private final TimeHistogram commitTimes = new TimeHistogram();
-    private final TimeHistogram applyTimes = new TimeHistogram();
-    private final long[] lastIndexes = new long[SLOTS];
-    private final long[] receivedNs = new long[SLOTS];
+    private final TimeHistogram commitTimes;
+    private final TimeHistogram applyTimes;
+    private final long[] lastIndexes;
+    private final long[] receivedNs;
     private int firstBatch;
     private int batchCount;
     /** Index of the last entry whose commit time was recorded. */
@@ -37,7 +39,21 @@ public final class ProgressTimes {
     private long awaitedSinceNs;
 
     ProgressTimes(final NanoClock clock) {
+        this(clock, new TimeHistogram(), new TimeHistogram(), SLOTS);
+    }
+
+    private ProgressTimes(
+            final NanoClock clock, final TimeHistogram commitTimes, final TimeHistogram applyTimes, final int slots) {
         this.clock = clock;
+        this.commitTimes = commitTimes;
+        this.applyTimes = applyTimes;
+        lastIndexes = new long[slots];
+        receivedNs = new long[slots];
+    }
+
+    /** Returns a small measurement for one of many groups, which records into the same histograms. */
+    ProgressTimes forGroup() {
+        return new ProgressTimes(clock, commitTimes, applyTimes, GROUP_SLOTS);
     }
 
     /** Returns the times from the receipt of commands to their commit. */
@@ -55,7 +71,7 @@ public final class ProgressTimes {
         if (batchCount == 0) {
             recordedIndex = firstIndex - 1;
         }
-        if (batchCount < SLOTS) {
+        if (batchCount < lastIndexes.length) {
             receivedNs[slot(batchCount)] = atNs;
             batchCount++;
         }
@@ -98,6 +114,6 @@ public final class ProgressTimes {
 
     /** Returns the slot of a batch. {@code batch} is 0 for the oldest batch, 1 for the next one, and so on. */
     private int slot(final int batch) {
-        return (firstBatch + batch) & (SLOTS - 1);
+        return (firstBatch + batch) & (lastIndexes.length - 1);
     }
 }

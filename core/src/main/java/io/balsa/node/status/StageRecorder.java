@@ -51,9 +51,9 @@ public final class StageRecorder {
     private final int every;
     private final ByteBuffer bytes;
     private final UnsafeBuffer ring;
-    private final long[] reachedIndex = new long[STAGES.length];
-    private final AtomicLong finished = new AtomicLong();
-    private final AtomicLong written = new AtomicLong();
+    private final long[] reachedIndex;
+    private final AtomicLong finished;
+    private final AtomicLong written;
     private boolean recording;
 
     /**
@@ -70,6 +70,22 @@ public final class StageRecorder {
         this.every = every;
         bytes = BufferUtil.allocateDirectAligned(capacity * SAMPLE_LENGTH, SAMPLE_LENGTH);
         ring = new UnsafeBuffer(bytes);
+        reachedIndex = new long[STAGES.length];
+        finished = new AtomicLong();
+        written = new AtomicLong();
+    }
+
+    /** Creates a recorder for one of many groups. It takes no samples, and adds its {@link #times} to those of its loop. */
+    public StageRecorder(final StageRecorder ofLoop) {
+        clock = ofLoop.clock;
+        times = ofLoop.times.forGroup();
+        capacity = 0;
+        every = 1;
+        bytes = ofLoop.bytes;
+        ring = ofLoop.ring;
+        reachedIndex = ofLoop.reachedIndex;
+        finished = ofLoop.finished;
+        written = ofLoop.written;
     }
 
     /** Creates the recorder for the settings of a node. */

@@ -1,0 +1,55 @@
+package io.balsa.apply;
+
+import io.balsa.apply.call.CallScratch;
+import io.balsa.pool.BufferPool;
+import io.balsa.statemachine.StateMemory;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The memory that the {@link ApplyAgent}s of one loop share. An agent borrows from the pools only while a query or a reply waits.
+ *
+ * <p>Threading: the pools are thread-safe. The scratch belongs to the loop.
+ */
+public final class ApplyMemory {
+    /** Each pool holds this many times what one group can take, so that a few stuck groups leave enough for the others. */
+    private static final long GROUPS_PER_POOL = 8;
+
+    final int batchLimit;
+    final int maxResponseLength;
+    final boolean hasGroups;
+    final BufferPool replies;
+    final BufferPool lateAnswers;
+    private final BufferPool queries;
+    private final CallScratch scratch;
+
+    /**
+     * Creates the scratch and empty pools.
+     *
+     * @param batchLimit maximum number of entries, and of queries, per batch, at least 1
+     * @param readQueueBytes maximum length of the waiting queries of one group
+     * @param hasGroups false if there is only one agent, which then reserves its memory in advance
+     */
+    public ApplyMemory(
+            final int batchLimit, final int maxResponseLength, final int readQueueBytes, final boolean hasGroups) {
+        this.batchLimit = batchLimit;
+        this.maxResponseLength = maxResponseLength;
+        this.hasGroups = hasGroups;
+        scratch = new CallScratch(maxResponseLength);
+        queries = new BufferPool(GROUPS_PER_POOL * readQueueBytes);
+        replies = new BufferPool(GROUPS_PER_POOL * 2 * (PendingReply.MOST_STAGED_BYTES + maxResponseLength));
+        lateAnswers = new BufferPool(
+                GROUPS_PER_POOL * LateAnswers.MOST_BYTES,
+                length -> new UnsafeBuffer(StateMemory.collected(length, BitUtil.CACHE_LINE_LENGTH)));
+    }
+
+    /** Creates a queue for the queries of one group. */
+    public ReadQueue newReadQueue(final int capacityBytes, final int maxQueryLength) {
+        return new ReadQueue(capacityBytes, maxQueryLength, hasGroups ? queries : null);
+    }
+
+    /** Returns the scratch for calls on the loop. */
+    public CallScratch scratch() {
+        return scratch;
+    }
+}
