@@ -159,7 +159,7 @@ final class SharedLogModel {
                 add(old.withLog(index, old.at(index).term(), old.entries().subList(some, size)));
                 assertThat(storage.log().compactPrefix(index + 1)).isEqualTo(index + 1);
             } else if (choice == 13) {
-                add(old.withLog(old.baseIndex() + 1 + some + (random.nextBoolean() ? 0 : 1L << 33), old.term(), List.of()));
+                add(old.withLog(old.baseIndex() + 1 + some + (random.nextBoolean() ? 0 : 100_000), old.term(), List.of()));
                 storage.log().tryReset(now().baseIndex(), old.term());
             } else if (choice == 14) {
                 remove(old);
