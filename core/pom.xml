@@ -246,6 +246,7 @@
             <include>io/balsa/client/ConnectionRefusedException.java</include>
             <include>io/balsa/client/EventHandler.java</include>
             <include>io/balsa/client/FreePorts.java</include>
+            <include>io/balsa/client/GroupClient.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>
             <include>io/balsa/client/LeaderDiskFullException.java</include>
             <include>io/balsa/client/NoLeaderException.java</include>
@@ -262,6 +263,7 @@
             <include>io/balsa/client/StateTooOldException.java</include>
             <include>io/balsa/client/StatusProbe.java</include>
             <include>io/balsa/client/StatusReport.java</include>
+            <include>io/balsa/client/UnknownGroupException.java</include>
             <include>io/balsa/codec/sbe/client/ClusterOperation.java</include>
             <include>io/balsa/codec/sbe/client/NodeRole.java</include>
             <include>io/balsa/codec/sbe/client/SyncMode.java</include>

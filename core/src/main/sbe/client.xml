@@ -45,9 +45,17 @@
   TakeSnapshot, ReadSnapshot and ChangeCluster end with the credentials of the client, at most 1024 bytes, which may be empty.
   The state machine decides with them whether the client may administer the cluster. Nodes of older releases ignore them.
 
-  The version of this schema is the version of the protocol. The header of ClientHello contains the client's version, and a
-  node rejects any other version than its own. ClientHello and ClientRefused never change, so a client can always read the
-  rejection.
+  The header of ClientHello contains the version of the protocol, and a node rejects a version that it does not know. ClientHello
+  and ClientRefused never change, so a client can always read the rejection. All other headers contain the version 0.
+
+  Version 0 reaches group 0, the only group of a RaftNode. Version 1 adds:
+
+  * Groups. The body of ClientHello starts with the id of a group (int32), or with -1 for the host itself.
+  * Growth. A block may be longer than the receiver expects, and the receiver skips the rest. Only CommandEntry cannot grow.
+  * Channels. A connection to the host itself carries channels. A channel acts like a connection to one group: it starts with
+    ClientHello, and all rules above apply to it. The client ends it with ChannelClose, the node with ClientRefused. Both sides
+    discard the messages of a channel that has ended. Ping always belongs to the connection. For each group, only one channel
+    of a connection may send commands.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.balsa.codec.sbe.client" id="1002" version="0" semanticVersion="1.0"
@@ -70,6 +78,9 @@
             <validValue name="VERSION_MISMATCH" description="The client uses another version of the protocol">2</validValue>
             <validValue name="TOO_MANY_CONNECTIONS" description="The node has reached its limit of connections">3</validValue>
             <validValue name="FRAME_TOO_LARGE" description="A frame exceeds the node's limit">4</validValue>
+            <validValue name="UNKNOWN_GROUP" description="The host has no replica of the group">5</validValue>
+            <validValue name="OVERLOADED" description="Too many requests wait for the group; send fewer at a time">6</validValue>
+            <validValue name="UNAVAILABLE" description="The replica does not serve this channel now; try again">7</validValue>
         </enum>
         <enum name="NodeRole" encodingType="uint8" description="Role of the node in its cluster">
             <validValue name="FOLLOWER">0</validValue>
@@ -263,4 +274,10 @@
         <field name="maxAgeNs" id="2" type="int64"
                description="Highest age of the state that answers, in nanoseconds. -1: linearizable, but the lease of the leader is enough proof"/>
     </sbe:message>
+
+    <sbe:message name="ChannelSwitch" id="20" description="The following messages in this direction belong to another channel">
+        <field name="channel" id="1" type="int64" description="Chosen by the client, and never used again; 0 for the connection itself"/>
+    </sbe:message>
+
+    <sbe:message name="ChannelClose" id="21" description="The client ends the current channel"/>
 </sbe:messageSchema>

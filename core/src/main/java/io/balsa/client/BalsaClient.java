@@ -26,6 +26,7 @@ public final class BalsaClient implements AutoCloseable {
     private final RequestPump pump;
     private final RequestPool pool;
     private final Thread thread;
+    private final boolean ownsThread;
 
     private BalsaClient(final ClientConfig config, final boolean endsWithoutLeader) {
         this(
@@ -43,6 +44,26 @@ public final class BalsaClient implements AutoCloseable {
         pool = new RequestPool(config.retainedBytes() / config.maxOutstanding(), 2 * config.maxOutstanding());
         thread = new Thread(pump, "balsa-client");
         thread.setDaemon(true);
+        ownsThread = true;
+    }
+
+    /** Creates the client of one group, on the thread of a {@link GroupClient}. */
+    BalsaClient(
+            final ClientConfig config,
+            final RequestPump pump,
+            final NanoClock clock,
+            final RequestPool pool,
+            final Thread thread) {
+        this.config = config;
+        this.clock = clock;
+        this.pump = pump;
+        this.pool = pool;
+        this.thread = thread;
+        ownsThread = false;
+    }
+
+    boolean isClosed() {
+        return pump.isClosed();
     }
 
     /**
@@ -208,6 +229,7 @@ public final class BalsaClient implements AutoCloseable {
      */
     public StatusReport status(final String address) {
         try (StatusProbe probe = StatusProbe.of(address, config.clusterId(), config.sockets())) {
+            probe.group(config.groupId());
             return probe.ask(Duration.ofNanos(config.requestTimeoutNs()));
         }
     }
@@ -220,6 +242,15 @@ public final class BalsaClient implements AutoCloseable {
     @Override
     public void close() {
         pump.close();
+        if (ownsThread) {
+            join(thread);
+        } else if (thread.isAlive() && Thread.currentThread() != thread) {
+            pump.ended().join();
+        }
+    }
+
+    /** Waits until a thread has ended, unless it is the calling thread. */
+    static void join(final Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive() && Thread.currentThread() != thread) {
             try {

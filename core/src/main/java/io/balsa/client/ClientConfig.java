@@ -42,9 +42,11 @@ public final class ClientConfig {
     private final TlsConfig tls;
     private final @Nullable EventHandler eventHandler;
     private final byte[] credentials;
+    private final int groupId;
 
     private ClientConfig(final Builder builder) {
         eventHandler = builder.eventHandler;
+        groupId = builder.groupId;
         credentials = checkedCredentials(builder.credentials);
         if (builder.members.isEmpty()) {
             throw new IllegalArgumentException(
@@ -69,6 +71,26 @@ public final class ClientConfig {
         connectionBufferBytes = Settings.atLeast(
                 ClientFrame.MAX_CONTROL_LENGTH, "connectionBufferBytes", builder.connectionBufferBytes);
         tls = builder.tls == null ? TlsConfig.ofSystemProperties() : builder.tls;
+    }
+
+    /** Copies settings for another group. */
+    ClientConfig(final ClientConfig other, final int groupId, final @Nullable EventHandler eventHandler) {
+        this.groupId = groupId;
+        this.eventHandler = eventHandler;
+        members = other.members;
+        readers = other.readers;
+        localPorts = other.localPorts;
+        hasOwnCertificate = other.hasOwnCertificate;
+        clusterId = other.clusterId;
+        requestTimeoutNs = other.requestTimeoutNs;
+        connectTimeoutNs = other.connectTimeoutNs;
+        pingIntervalNs = other.pingIntervalNs;
+        silenceTimeoutNs = other.silenceTimeoutNs;
+        maxOutstanding = other.maxOutstanding;
+        retainedBytes = other.retainedBytes;
+        connectionBufferBytes = other.connectionBufferBytes;
+        tls = other.tls;
+        credentials = other.credentials;
     }
 
     /**
@@ -145,6 +167,18 @@ public final class ClientConfig {
             }
         }
         return false;
+    }
+
+    static int checkedGroupId(final int groupId) {
+        if (groupId < 0) {
+            throw new IllegalArgumentException("not a group id: groupId=" + groupId + "; ids begin at 0");
+        }
+        return groupId;
+    }
+
+    /** Returns a group, {@link ClientFrame#HOST} or {@link ClientFrame#NO_GROUP}. */
+    int groupId() {
+        return groupId;
     }
 
     long clusterId() {
@@ -227,6 +261,7 @@ public final class ClientConfig {
         private final List<LocalPort> localPorts = new ArrayList<>();
         private @Nullable TlsConfig nodeTls;
         private long clusterId;
+        private int groupId = ClientFrame.NO_GROUP;
         private Duration requestTimeout = Duration.ofSeconds(10);
         private Duration connectTimeout = Duration.ofMillis(500);
         private Duration pingInterval = Duration.ofMillis(250);
@@ -296,6 +331,17 @@ public final class ClientConfig {
          */
         public Builder clusterId(final long id) {
             clusterId = id;
+            return this;
+        }
+
+        /**
+         * Addresses one group of a cluster of {@code RaftHost}s. The client then has its own connection. To reach many groups, use a
+         * {@link GroupClient}.
+         *
+         * @param id id of the group, at least 0
+         */
+        public Builder group(final int id) {
+            groupId = checkedGroupId(id);
             return this;
         }
 

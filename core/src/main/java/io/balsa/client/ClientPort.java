@@ -107,6 +107,13 @@ public interface ClientPort extends AutoCloseable {
         return true;
     }
 
+    /**
+     * Also sends the answers from the ring of another loop.
+     *
+     * @hidden only the host uses it
+     */
+    default void addReplies(final EgressRing replies) {}
+
     /** Returns the counters of the port. */
     GatewayCounters counters();
 

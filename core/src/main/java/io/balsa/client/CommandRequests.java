@@ -34,7 +34,7 @@ final class CommandRequests {
     private final ReplyHandler handler;
     private final MemberConnection leader;
     private final OutstandingRequests requests;
-    private final RequestEncoder encoder = new RequestEncoder();
+    private final RequestEncoder encoder;
     private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
     private final CommandReplyDecoder reply = new CommandReplyDecoder();
 
@@ -67,8 +67,13 @@ final class CommandRequests {
         this.config = config;
         this.handler = handler;
         this.leader = leader;
+        encoder = leader.wiring().encoder();
         this.nowNs = nowNs;
-        requests = new OutstandingRequests(config.maxOutstanding(), config.retainedBytes());
+        requests = new OutstandingRequests(
+                config.maxOutstanding(),
+                config.retainedBytes(),
+                1,
+                leader.wiring().isShared());
     }
 
     /** Returns the number of unanswered commands. */
@@ -137,7 +142,7 @@ final class CommandRequests {
 
     /** Returns the number of bytes of commands that wait for room in the send buffer. */
     int unsentBytes() {
-        return isConnected() && !isLeaderNew && requests.sentCount() < mostSent() ? requests.unsentBytes() : 0;
+        return isConnected() && !isLeaderNew && requests.sentCount() < sendLimit() ? requests.unsentBytes() : 0;
     }
 
     /**
@@ -147,6 +152,14 @@ final class CommandRequests {
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
+    }
+
+    private int sendLimit() {
+        return Math.min(mostSent(), leader.sendLimit());
+    }
+
+    void trim() {
+        requests.trim();
     }
 
     /**
@@ -183,7 +196,7 @@ final class CommandRequests {
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }
-            requests.pump(leader.sendBuffer(), mostSent());
+            requests.pump(leader.sendBuffer(), sendLimit());
         }
     }
 

@@ -28,7 +28,7 @@ final class EventRequests {
     private final @Nullable EventHandler handler;
     private final MemberConnection leader;
     private final CommandRequests commands;
-    private final RequestEncoder encoder = new RequestEncoder();
+    private final RequestEncoder encoder;
     private final ReplyDecoder reply = new ReplyDecoder();
 
     /** Last seen value of {@link CommandRequests#sessionCount}. If the count changes, the client has a new session. */
@@ -46,6 +46,7 @@ final class EventRequests {
     EventRequests(final @Nullable EventHandler handler, final MemberConnection leader, final CommandRequests commands) {
         this.handler = handler;
         this.leader = leader;
+        encoder = leader.wiring().encoder();
         this.commands = commands;
     }
 

@@ -1,6 +1,5 @@
 package io.balsa.client;
 
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
@@ -76,7 +75,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
         encoder.credentials(config.credentials());
         nowNs = clock.nanoTime();
         deadlineNs = nowNs + config.requestTimeoutNs();
-        leader = MemberConnection.toLeader(config, new ClusterIdentity(config.clusterId()), selector, this, nowNs);
+        leader = MemberConnection.toLeader(config, ClientWiring.of(config, selector), this, nowNs);
     }
 
     /**

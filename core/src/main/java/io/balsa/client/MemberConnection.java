@@ -1,14 +1,13 @@
 package io.balsa.client;
 
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.client.connection.LeaderSearch;
 import io.balsa.client.connection.MemberList;
 import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeConnection;
 import io.balsa.client.connection.NodeProblems;
+import io.balsa.client.connection.SendLimit;
 import io.balsa.client.connection.SilenceTimer;
 import io.balsa.client.connection.WrongPort;
-import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
@@ -21,7 +20,7 @@ import io.balsa.link.MemberLookup;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.Selector;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If the node runs in the same process, the handshake starts at once. If a follower knows no leader, the client
  * stays connected to it for a moment. The follower reports a new leader as soon as there is one.
  *
+ * <p>In a {@link GroupClient}, each group has such an object with a {@link ClientChannel}. It sends no pings and waits for the handshake
+ * without a limit, because the {@link HostConnection} watches the host for all groups.
+ *
  * <p>Threading: one owner. Ownership: buffers given to the listener are borrowed.
  */
 final class MemberConnection implements AutoCloseable {
@@ -59,6 +61,15 @@ final class MemberConnection implements AutoCloseable {
 
         /** Called when the node reports that it is still running a query of this client. */
         default void onBusy() {}
+
+        /** Sees each message first. Returns true if it belongs to a channel. The parameters are those of {@link #onMessage}. */
+        default boolean takeForChannel(
+                final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
+            return false;
+        }
+
+        /** Receives the other hosts, on a connection to a host itself. */
+        default void onHosts(final Collection<MemberAddress> hosts) {}
 
         /**
          * Receives a message that the connection does not handle itself.
@@ -83,8 +94,10 @@ final class MemberConnection implements AutoCloseable {
     /** Pause between attempts to reach a node chosen for queries. Queries go to the leader meanwhile. */
     private static final long SPARE_PAUSE_NS = 1_000_000_000L;
 
+    private static final int MOST_PATIENCE = 8;
+
     private final ClientConfig config;
-    private final ClusterIdentity cluster;
+    private final ClientWiring wiring;
     private final boolean wantsLeader;
     private final Listener listener;
     private final NodeConnection connection;
@@ -93,7 +106,7 @@ final class MemberConnection implements AutoCloseable {
     private final LeaderSearch search;
     private final SilenceTimer silence;
     private final NodeProblems problems = new NodeProblems();
-    private final RequestEncoder encoder = new RequestEncoder();
+    private final SendLimit sendLimit = new SendLimit();
     private final ClientWelcomeDecoder welcome = new ClientWelcomeDecoder();
     private final ClientRefusedDecoder refused = new ClientRefusedDecoder();
     private final LeaderChangeDecoder leaderChange = new LeaderChangeDecoder();
@@ -111,24 +124,28 @@ final class MemberConnection implements AutoCloseable {
     private boolean isBusy;
 
     private long busySinceNs;
+    private long askedNs;
+
+    /** Stretches the waits of a channel while its search fails. Otherwise thousands of searches would slow down the elections. */
+    private int patience = 1;
+
     private long found;
     private long nowNs;
 
     private MemberConnection(
             final ClientConfig config,
-            final ClusterIdentity cluster,
             final boolean wantsLeader,
             final List<MemberAddress> members,
-            final Selector selector,
+            final ClientWiring wiring,
             final Listener listener,
             final long nowNs) {
         this.config = config;
-        this.cluster = cluster;
         this.wantsLeader = wantsLeader;
         this.listener = listener;
-        connection = new NodeConnection(selector, config.connectionBufferBytes());
+        this.wiring = wiring;
+        connection = wiring.newConnection(config.connectionBufferBytes());
         messages = new MessageReader(connection.receiveBuffer(), this::onMessage);
-        lookup = new MemberLookup(MemberAddress::resolve, selector::wakeup);
+        lookup = new MemberLookup(MemberAddress::resolve, wiring.wakeUp());
         search = new LeaderSearch(members);
         silence = new SilenceTimer(config.pingIntervalNs(), config.silenceTimeoutNs());
         this.nowNs = nowNs;
@@ -137,23 +154,18 @@ final class MemberConnection implements AutoCloseable {
 
     /** Creates a connection to the leader. */
     static MemberConnection toLeader(
-            final ClientConfig config,
-            final ClusterIdentity cluster,
-            final Selector selector,
-            final Listener listener,
-            final long nowNs) {
-        return new MemberConnection(config, cluster, true, config.members(), selector, listener, nowNs);
+            final ClientConfig config, final ClientWiring wiring, final Listener listener, final long nowNs) {
+        return new MemberConnection(config, true, config.members(), wiring, listener, nowNs);
     }
 
     /** Creates a connection to one of the nodes chosen for queries. */
     static MemberConnection toReader(
             final ClientConfig config,
             final List<MemberAddress> readers,
-            final ClusterIdentity cluster,
-            final Selector selector,
+            final ClientWiring wiring,
             final Listener listener,
             final long nowNs) {
-        return new MemberConnection(config, cluster, false, readers, selector, listener, nowNs);
+        return new MemberConnection(config, false, readers, wiring, listener, nowNs);
     }
 
     /** Continues a pending connection attempt, checks the timeouts, and passes the received messages to the listener. */
@@ -212,12 +224,40 @@ final class MemberConnection implements AutoCloseable {
         }
     }
 
+    ClientWiring wiring() {
+        return wiring;
+    }
+
+    /** Returns how many commands, and how many queries, may be sent and unanswered. */
+    int sendLimit() {
+        return sendLimit.get();
+    }
+
+    /** Returns when the search began that ended in the last {@link UnknownGroupException}. */
+    long unknownSinceNs() {
+        return search.withoutGroupSinceNs();
+    }
+
+    void trim() {
+        if (connection instanceof ClientChannel channel) {
+            channel.trim();
+        }
+    }
+
+    /** Returns whether the connection waits for its next attempt. */
+    boolean isPausing() {
+        return phase == Phase.PAUSING;
+    }
+
     boolean isUp() {
         return phase == Phase.UP;
     }
 
     /** Returns the time at which {@link #poll} must be called even if no message arrives. */
     long nextDeadlineNs() {
+        if (wiring.isShared() && (phase == Phase.UP || phase == Phase.GREETING)) {
+            return nowNs + config.requestTimeoutNs();
+        }
         return phase == Phase.UP ? silence.dueNs() : phaseEndsNs;
     }
 
@@ -275,9 +315,13 @@ final class MemberConnection implements AutoCloseable {
     private void connect() throws IOException {
         final MemberAddress next = search.next();
         address = next;
+        askedNs = nowNs;
         enter(Phase.LOOKING_UP, config.connectTimeoutNs());
         final LocalPort local = config.localPort(next);
-        if (local != null && connection.open(local)) {
+        if (connection instanceof ClientChannel channel) {
+            channel.open(next);
+            greet();
+        } else if (local != null && connection.open(local)) {
             greet();
         } else {
             lookUp();
@@ -286,7 +330,7 @@ final class MemberConnection implements AutoCloseable {
 
     private void greet() throws IOException {
         phase = Phase.GREETING;
-        encoder.hello(connection.sendBuffer(), cluster.id());
+        wiring.encoder().hello(connection.sendBuffer(), wiring.cluster().id(), config.groupId());
         connection.flush();
     }
 
@@ -324,12 +368,20 @@ final class MemberConnection implements AutoCloseable {
     private boolean onMessage(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
             throws IOException {
+        if (listener.takeForChannel(header, buffer, offset, length)) {
+            return true;
+        }
         if (header.templateId() == ClientRefusedDecoder.TEMPLATE_ID) {
             refused.wrap(buffer, offset, header.blockLength(), header.version());
             final int reason = refused.reasonRaw();
             final boolean isMismatch = reason == RefusalReason.CLUSTER_MISMATCH.value()
                     || reason == RefusalReason.VERSION_MISMATCH.value();
             onRefused(isMismatch, refused.reasonText());
+            if (reason == RefusalReason.OVERLOADED.value()) {
+                sendLimit.onOverloaded(config.maxOutstanding());
+            } else if (reason == RefusalReason.UNKNOWN_GROUP.value() && wantsLeader) {
+                onGroupUnknown();
+            }
             return true;
         }
         if (header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
@@ -354,6 +406,17 @@ final class MemberConnection implements AutoCloseable {
         };
     }
 
+    private void onGroupUnknown() {
+        if (search.onGroupUnknown(Objects.requireNonNull(address), askedNs)) {
+            patience = 1;
+            throw new UnknownGroupException(
+                    "no host has the group: groupId=" + Math.max(0, config.groupId()) + ", hosts=" + search.members()
+                            + (config.groupId() < 0
+                                    ? "; these hosts run many groups, so name one"
+                                    : "; check the id, or create the group"));
+        }
+    }
+
     /**
      * Passes an answer to the listener. The search for the leader ends with the first answer to a request, not with the handshake, because
      * the node may still disconnect after the handshake.
@@ -362,8 +425,10 @@ final class MemberConnection implements AutoCloseable {
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
         if (searching && wantsLeader && phase == Phase.UP) {
             searching = false;
+            patience = 1;
             search.onFound();
         }
+        sendLimit.onAnswer();
         return listener.onMessage(header, buffer, offset, length);
     }
 
@@ -371,6 +436,7 @@ final class MemberConnection implements AutoCloseable {
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
             throws IOException {
         welcome.wrap(buffer, offset, header.blockLength(), header.version());
+        search.onGroupKnown();
         nodeId = welcome.nodeId();
         connection.checkCertificate(welcome.clusterId(), nodeId);
         maxCommandBytes = welcome.maxCommandBytes();
@@ -381,13 +447,9 @@ final class MemberConnection implements AutoCloseable {
             note("is not the leader, and knows "
                     + (welcome.leaderId() == 0 ? "no leader" : "leader " + welcome.leaderId()));
             follow(welcome.leaderId(), welcome.leaderAddress());
-        } else if (cluster.onMet(welcome.clusterId())) {
-            if (wantsLeader) {
-                welcome.skipLeaderAddress();
-                search.onMembers(
-                        Objects.requireNonNull(address),
-                        MemberList.of(welcome, offset + length).values());
-            }
+        } else if (wiring.cluster().onMet(welcome.clusterId())) {
+            welcome.skipLeaderAddress();
+            onMembers(MemberList.of(welcome, offset + length).values());
             phase = Phase.UP;
             silence.onSent(nowNs);
             found++;
@@ -398,7 +460,8 @@ final class MemberConnection implements AutoCloseable {
         } else {
             fail(
                     "is not in the same cluster as the first node that served this client: clusterId="
-                            + welcome.clusterId() + ", first=" + cluster.id(),
+                            + welcome.clusterId() + ", first="
+                            + wiring.cluster().id(),
                     nowNs);
         }
         return true;
@@ -416,12 +479,28 @@ final class MemberConnection implements AutoCloseable {
 
     /** If the members have changed, the body of the Pong lists them. */
     private boolean onPong(final DirectBuffer buffer, final int bodyOffset, final int bodyLength) {
-        if (bodyLength > 0 && wantsLeader) {
-            final String members = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
-            search.onMembers(
-                    Objects.requireNonNull(address), MemberList.of(members).values());
+        if (bodyLength > 0) {
+            final Collection<MemberAddress> members = MemberList.of(
+                            buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength))
+                    .values();
+            if (config.groupId() >= 0 && wantsLeader) {
+                search.onHosts(members);
+            } else {
+                onMembers(members);
+            }
         }
         return true;
+    }
+
+    private void onMembers(final Collection<MemberAddress> others) {
+        if (config.groupId() == ClientFrame.HOST) {
+            listener.onHosts(others);
+        } else if (wantsLeader) {
+            search.onMembers(Objects.requireNonNull(address), others);
+            if (config.groupId() >= 0) {
+                search.preferMembers(others);
+            }
+        }
     }
 
     private boolean onLeaderChange(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset) {
@@ -446,7 +525,7 @@ final class MemberConnection implements AutoCloseable {
     }
 
     private void listen() {
-        enter(Phase.LISTENING, LISTEN_NS);
+        enter(Phase.LISTENING, patience * LISTEN_NS);
     }
 
     /**
@@ -461,6 +540,9 @@ final class MemberConnection implements AutoCloseable {
     }
 
     private void watchTime() {
+        if (wiring.isShared() && phase != Phase.LISTENING) {
+            return;
+        }
         switch (phase) {
             case GREETING -> failWhenLate();
             case LISTENING -> {
@@ -476,7 +558,7 @@ final class MemberConnection implements AutoCloseable {
 
     private void watchSilence() {
         if (silence.isPingDue(nowNs)) {
-            encoder.ping(connection.sendBuffer(), nowNs);
+            wiring.encoder().ping(connection.sendBuffer(), nowNs);
             silence.onPing(nowNs);
         } else if (silence.isOver(nowNs)) {
             fail("nothing received for " + TimeUnit.NANOSECONDS.toMillis(silence.silentNs(nowNs)) + " ms", nowNs);
@@ -500,6 +582,9 @@ final class MemberConnection implements AutoCloseable {
             lookup.onFailed(failed, nowNs);
         }
         note(String.valueOf(problem));
+        if (wantsLeader && connection instanceof ClientChannel channel) {
+            search.onHosts(channel.knownHosts());
+        }
         final boolean wasUp = phase == Phase.UP;
         leave();
         if (wasUp) {
@@ -517,7 +602,11 @@ final class MemberConnection implements AutoCloseable {
     private void leave() {
         connection.close();
         final long pauseNs = search.pauseNs();
-        enter(Phase.PAUSING, wantsLeader || pauseNs == 0 ? pauseNs : SPARE_PAUSE_NS);
+        final boolean isNeeded = wantsLeader || config.groupId() == ClientFrame.HOST;
+        if (wiring.isShared() && (pauseNs > 0 || (phase == Phase.LISTENING && isPhaseOver()))) {
+            patience = Math.min(patience + 1, MOST_PATIENCE);
+        }
+        enter(Phase.PAUSING, isNeeded || pauseNs == 0 ? patience * pauseNs : SPARE_PAUSE_NS);
     }
 
     private void enter(final Phase next, final long lengthNs) {

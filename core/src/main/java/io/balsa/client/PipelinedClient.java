@@ -1,16 +1,11 @@
 package io.balsa.client;
 
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.SessionOpenedDecoder;
-import java.io.IOException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -46,13 +41,11 @@ public final class PipelinedClient implements AutoCloseable {
     public static final long WINDOW_FULL = -2;
 
     private static final int FLUSH_THRESHOLD_BYTES = 32 * 1024;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-    private static final Consumer<SelectionKey> NO_ACTION = key -> {};
 
     private final ClientConfig config;
     private final Outcomes outcomes;
     private final NanoClock clock;
-    private final Selector selector;
+    private final ClientWiring wiring;
     private final MemberConnection leader;
     private final CommandRequests commands;
     private final QueryRoutes queries;
@@ -78,15 +71,19 @@ public final class PipelinedClient implements AutoCloseable {
             final ReplyHandler handler,
             final NanoClock clock,
             final SelectorProvider provider) {
+        this(config, handler, clock, ClientWiring.open(config, provider));
+    }
+
+    PipelinedClient(
+            final ClientConfig config, final ReplyHandler handler, final NanoClock clock, final ClientWiring wiring) {
         this.config = config;
         this.clock = clock;
         outcomes = new Outcomes(handler);
-        selector = openSelector(provider);
+        this.wiring = wiring;
         nowNs = clock.nanoTime();
-        final ClusterIdentity cluster = new ClusterIdentity(config.clusterId());
-        leader = MemberConnection.toLeader(config, cluster, selector, new Events(), nowNs);
+        leader = MemberConnection.toLeader(config, wiring, new Events(), nowNs);
         commands = new CommandRequests(config, outcomes, leader, nowNs);
-        queries = new QueryRoutes(config, cluster, outcomes, leader, selector, nowNs);
+        queries = new QueryRoutes(config, outcomes, leader, wiring, nowNs);
         events = new EventRequests(config.eventHandler(), leader, commands);
     }
 
@@ -158,6 +155,7 @@ public final class PipelinedClient implements AutoCloseable {
      * @return number of requests whose result was reported
      * @throws ConnectionRefusedException if a node rejects this client before the client has found its first leader; the next poll tries
      *     the next node
+     * @throws UnknownGroupException if no host has the {@linkplain ClientConfig.Builder#group group}; the next poll asks them again
      */
     public int poll() {
         enter();
@@ -190,7 +188,7 @@ public final class PipelinedClient implements AutoCloseable {
 
     /** Ends the current or the next wait in {@link #poll(long)}; any thread may call it. */
     public void wakeup() {
-        selector.wakeup();
+        wiring.wakeUp().run();
     }
 
     /** Returns the number of unanswered commands. */
@@ -256,6 +254,24 @@ public final class PipelinedClient implements AutoCloseable {
                 : added(queries.offer(buffer, offset, length, mode, deadlineNs, nowNs), queries.unsentBytes());
     }
 
+    /** Sends the offered requests. Returns the time at which the next poll is due if no message arrives, at most {@code latestNs}. */
+    long send(final long latestNs) {
+        flush();
+        return nowNs + untilDueNs(latestNs - nowNs);
+    }
+
+    /** Releases the memory that a burst of requests has taken. */
+    void trim() {
+        leader.trim();
+        commands.trim();
+        queries.trim();
+    }
+
+    /** See {@link MemberConnection#unknownSinceNs}. */
+    long unknownSinceNs() {
+        return leader.unknownSinceNs();
+    }
+
     /** Returns whether the leader has refused to open a session, with the status DISK_FULL. The leader still answers queries. */
     boolean isDiskFull() {
         return commands.isDiskFull();
@@ -278,7 +294,8 @@ public final class PipelinedClient implements AutoCloseable {
 
     /** Returns why a request could not be sent in time. Error messages use this text. */
     String whyNotSent() {
-        final String timeout = "timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs());
+        final String timeout = (config.groupId() < 0 ? "" : "groupId=" + config.groupId() + ", ") + "timeoutMs="
+                + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs());
         if (isDiskFull()) {
             return "no session: the disk of the leader is full, the disks of a majority"
                     + " are full, or a required zone is unreachable: leader=" + leader.address() + ", " + timeout
@@ -302,14 +319,6 @@ public final class PipelinedClient implements AutoCloseable {
         return "no leader found in time: " + timeout + ", members=" + config.members() + ", problems="
                 + leader.problems()
                 + "; check that a majority of the nodes is running and that the addresses are correct";
-    }
-
-    private static Selector openSelector(final SelectorProvider provider) {
-        try {
-            return provider.openSelector();
-        } catch (final IOException e) {
-            throw new ClientException("selector cannot be opened: " + e.getMessage(), e);
-        }
     }
 
     private long added(final long sequence, final int unsentBytes) {
@@ -347,7 +356,9 @@ public final class PipelinedClient implements AutoCloseable {
         leader.flush(nowNs);
         leader.close();
         queries.close();
-        CloseHelper.quietClose(selector);
+        if (!wiring.isShared()) {
+            CloseHelper.quietClose(wiring.selector());
+        }
     }
 
     private void work() {
@@ -368,17 +379,16 @@ public final class PipelinedClient implements AutoCloseable {
         } while (leader.sendBuffer().isEmpty() && commands.unsentBytes() > 0);
     }
 
+    private long untilDueNs(final long mostNs) {
+        return commands.untilDueNs(queries.untilDueNs(Math.min(mostNs, leader.nextDeadlineNs() - nowNs)));
+    }
+
     private void await(final long timeoutNs) {
-        final long mostNs = Math.min(timeoutNs, leader.nextDeadlineNs() - nowNs);
-        final long waitNs = commands.untilDueNs(queries.untilDueNs(mostNs));
+        final long waitNs = untilDueNs(timeoutNs);
         if (waitNs > 0) {
             leader.updateInterest();
             queries.updateInterest();
-            try {
-                selector.select(NO_ACTION, TimeUnit.NANOSECONDS.toMillis(waitNs + NANOS_PER_MILLI - 1));
-            } catch (final IOException e) {
-                throw new ClientException("selector failed: " + e.getMessage(), e);
-            }
+            wiring.await(waitNs);
         }
     }
 

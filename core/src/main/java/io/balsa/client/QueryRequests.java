@@ -1,6 +1,5 @@
 package io.balsa.client;
 
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.QueryWindow;
 import io.balsa.client.request.RequestEncoder;
@@ -8,7 +7,6 @@ import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;
 import java.lang.System.Logger.Level;
-import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -35,7 +33,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private final @Nullable MemberConnection reader;
     private final OutstandingRequests requests;
     private final QueryWindow window = new QueryWindow();
-    private final RequestEncoder encoder = new RequestEncoder();
+    private final RequestEncoder encoder;
     private final ReplyDecoder reply = new ReplyDecoder();
     private String problem = "";
     /** Whether the current problem with the chosen nodes was logged. Becomes false again when a chosen node answers a query. */
@@ -58,12 +56,11 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     QueryRequests(
             final ClientConfig config,
-            final ClusterIdentity cluster,
             final ReplyHandler handler,
             final MemberConnection leader,
-            final Selector selector,
+            final ClientWiring wiring,
             final long nowNs) {
-        this(config, cluster, handler, leader, selector, nowNs, config.readers(), 1);
+        this(config, handler, leader, wiring, nowNs, config.readers(), 1);
     }
 
     /**
@@ -74,18 +71,19 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
      */
     QueryRequests(
             final ClientConfig config,
-            final ClusterIdentity cluster,
             final ReplyHandler handler,
             final MemberConnection leader,
-            final Selector selector,
+            final ClientWiring wiring,
             final long nowNs,
             final List<MemberAddress> readers,
             final long firstSequence) {
         this.config = config;
         this.handler = handler;
         this.leader = leader;
-        reader = readers.isEmpty() ? null : MemberConnection.toReader(config, readers, cluster, selector, this, nowNs);
-        requests = new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), firstSequence);
+        encoder = leader.wiring().encoder();
+        reader = readers.isEmpty() ? null : MemberConnection.toReader(config, readers, wiring, this, nowNs);
+        requests = new OutstandingRequests(
+                config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
     }
 
     /** Returns the number of unanswered queries. */
@@ -126,6 +124,13 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         return requests.commit(frameLength, deadlineNs);
     }
 
+    void trim() {
+        requests.trim();
+        if (reader != null) {
+            reader.trim();
+        }
+    }
+
     int unsentBytes() {
         return requests.unsentBytes();
     }
@@ -160,14 +165,15 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (way == null || isWayNew) {
             return;
         }
+        final int mostSent = Math.min(window.size(), way.sendLimit());
         do {
-            final int count = requests.pump(way.sendBuffer(), window.size());
+            final int count = requests.pump(way.sendBuffer(), mostSent);
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
             }
             way.flush(nowNs);
-            isHeldBack = requests.sentCount() >= window.size();
+            isHeldBack = requests.sentCount() >= mostSent;
         } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isHeldBack);
     }
 
@@ -258,7 +264,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
             if (!isProblemLogged) {
                 isProblemLogged = true;
                 LOGGER.log(
-                        Level.WARNING,
+                        // It is normal that a host lacks some of the groups.
+                        config.groupId() < 0 ? Level.WARNING : Level.DEBUG,
                         "queries go to the leader, because the node chosen for them cannot answer: " + problem);
             }
         }

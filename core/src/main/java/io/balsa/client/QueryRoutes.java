@@ -1,8 +1,6 @@
 package io.balsa.client;
 
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
-import java.nio.channels.Selector;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,26 +17,23 @@ final class QueryRoutes implements AutoCloseable {
     static final long FIRST_LOCAL = 1L << 62;
 
     private final ClientConfig config;
-    private final ClusterIdentity cluster;
     private final ReplyHandler handler;
     private final MemberConnection leader;
-    private final Selector selector;
+    private final ClientWiring wiring;
     private final QueryRequests current;
     private @Nullable QueryRequests local;
 
     QueryRoutes(
             final ClientConfig config,
-            final ClusterIdentity cluster,
             final ReplyHandler handler,
             final MemberConnection leader,
-            final Selector selector,
+            final ClientWiring wiring,
             final long nowNs) {
         this.config = config;
-        this.cluster = cluster;
         this.handler = handler;
         this.leader = leader;
-        this.selector = selector;
-        current = new QueryRequests(config, cluster, handler, leader, selector, nowNs);
+        this.wiring = wiring;
+        current = new QueryRequests(config, handler, leader, wiring, nowNs);
     }
 
     /**
@@ -58,8 +53,7 @@ final class QueryRoutes implements AutoCloseable {
     private QueryRequests local(final long nowNs) {
         QueryRequests requests = local;
         if (requests == null) {
-            requests = new QueryRequests(
-                    config, cluster, handler, leader, selector, nowNs, config.nearestNodes(), FIRST_LOCAL);
+            requests = new QueryRequests(config, handler, leader, wiring, nowNs, config.nearestNodes(), FIRST_LOCAL);
             local = requests;
         }
         return requests;
@@ -100,6 +94,13 @@ final class QueryRoutes implements AutoCloseable {
     long untilDueNs(final long mostNs) {
         final long dueNs = current.untilDueNs(mostNs);
         return local == null ? dueNs : local.untilDueNs(dueNs);
+    }
+
+    void trim() {
+        current.trim();
+        if (local != null) {
+            local.trim();
+        }
     }
 
     void updateInterest() {

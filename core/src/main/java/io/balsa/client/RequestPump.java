@@ -5,6 +5,7 @@ import io.balsa.client.request.RequestQueue;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestPump implements Runnable, ReplyHandler {
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int KEPT_MAP_SLOTS = 128;
     private static final float MAP_LOAD = 0.6f;
 
     private final ClientConfig config;
@@ -35,10 +37,17 @@ final class RequestPump implements Runnable, ReplyHandler {
     private final RequestQueue newQueries;
     private final RequestQueue newLocalQueries;
     private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final long connectDeadlineNs;
+
+    /** Whether the thread also serves other groups. A step then never waits, but sets {@link #dueNs}. */
+    private final boolean isShared;
+
+    private long dueNs;
     /**
      * The maps of unanswered commands and queries are created so large that they never grow. Growing could fail on a full heap, and the
-     * pump would then lose track of a request that the client has already accepted.
+     * pump would then lose track of a request that the client has already accepted. In a {@link GroupClient}, they start small,
+     * and a full heap ends the client of the group.
      */
     private final Long2ObjectHashMap<Request> commands;
 
@@ -47,12 +56,12 @@ final class RequestPump implements Runnable, ReplyHandler {
      * Commands to send again because their session was lost before they were applied. They are sent before new commands, to keep the
      * order.
      */
-    private final Deque<Request> again = new ArrayDeque<>();
+    private final Deque<Request> again = new ArrayDeque<>(0);
     /**
      * Commands of the most recently lost session that must be sent again. They were offered before the commands in
      * {@link #again}, so they are sent first.
      */
-    private final Deque<Request> returned = new ArrayDeque<>();
+    private final Deque<Request> returned = new ArrayDeque<>(0);
 
     private final UnsafeBuffer bytes;
     private volatile boolean closed;
@@ -69,12 +78,21 @@ final class RequestPump implements Runnable, ReplyHandler {
             final boolean endsWithoutLeader,
             final NanoClock clock,
             final SelectorProvider provider) {
+        this(config, endsWithoutLeader, clock, ClientWiring.open(config, provider));
+    }
+
+    RequestPump(
+            final ClientConfig config,
+            final boolean endsWithoutLeader,
+            final NanoClock clock,
+            final ClientWiring wiring) {
+        isShared = wiring.isShared();
         this.config = config;
         this.clock = clock;
-        client = new PipelinedClient(config, this, clock, provider);
+        client = new PipelinedClient(config, this, clock, wiring);
         bytes = new UnsafeBuffer(new byte[0]);
-        commands = new Long2ObjectHashMap<>(2 * config.maxOutstanding(), MAP_LOAD);
-        queries = new Long2ObjectHashMap<>(4 * config.maxOutstanding(), MAP_LOAD);
+        commands = new Long2ObjectHashMap<>(isShared ? 0 : 2 * config.maxOutstanding(), MAP_LOAD);
+        queries = new Long2ObjectHashMap<>(isShared ? 0 : 4 * config.maxOutstanding(), MAP_LOAD);
         newCommands = new RequestQueue(config.maxOutstanding());
         newQueries = new RequestQueue(config.maxOutstanding());
         newLocalQueries = new RequestQueue(config.maxOutstanding());
@@ -123,6 +141,40 @@ final class RequestPump implements Runnable, ReplyHandler {
         return true;
     }
 
+    /** Returns a future that completes when the client has ended and has failed its requests. */
+    CompletableFuture<Boolean> ended() {
+        return ended;
+    }
+
+    boolean isClosed() {
+        return closed || end != null;
+    }
+
+    /** Returns the time of the next step on a shared thread, if no request or message arrives. */
+    long dueNs() {
+        return dueNs;
+    }
+
+    /** Returns whether the client waits for neither answers nor events. Such a client need not look for a leader. */
+    boolean isIdle() {
+        return commands.isEmpty()
+                && queries.isEmpty()
+                && again.isEmpty()
+                && newCommands.peek() == null
+                && newQueries.peek() == null
+                && newLocalQueries.peek() == null
+                && (config.eventHandler() == null || client.isConnected());
+    }
+
+    /** Releases the memory that a burst of requests has taken. */
+    void trim() {
+        client.trim();
+        if (commands.capacity() + queries.capacity() > KEPT_MAP_SLOTS) {
+            commands.compact();
+            queries.compact();
+        }
+    }
+
     void close() {
         closed = true;
         client.wakeup();
@@ -159,15 +211,28 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     private void work() {
-        offerAll();
         try {
-            client.poll(Math.max(0, nextDeadlineNs() - clock.nanoTime()));
+            if (isShared) {
+                client.poll();
+            } else {
+                offerAll();
+                client.poll(Math.max(0, nextDeadlineNs() - clock.nanoTime()));
+            }
+        } catch (final UnknownGroupException e) {
+            if (!connected.isDone()) {
+                throw e;
+            }
+            List.of(newCommands, newQueries, newLocalQueries).forEach(queue -> failForUnknownGroup(queue, e));
         } catch (final ConnectionRefusedException e) {
             if (!connected.isDone()) {
                 throw e;
             }
             // Ignore the rejection, because another node may still accept the client. If no node does so in time, the
             // requests fail with an exception that gives the reason.
+        }
+        if (isShared) {
+            offerAll();
+            dueNs = client.send(nextDeadlineNs());
         }
         // Clear the interrupt flag: a callback of a future may have set it. While the flag is set, the selector never
         // waits.
@@ -178,6 +243,17 @@ final class RequestPump implements Runnable, ReplyHandler {
             } else if (clock.nanoTime() - connectDeadlineNs >= 0) {
                 throw new NoLeaderException(client.whyNotSent());
             }
+        }
+    }
+
+    /** Fails only the requests that are older than the search. The caller of a newer request may have just created the group. */
+    private void failForUnknownGroup(final RequestQueue queue, final UnknownGroupException reason) {
+        final long lastDeadlineNs = client.unknownSinceNs() + config.requestTimeoutNs();
+        for (Request request = queue.peek();
+                request != null && request.deadlineNs() - lastDeadlineNs <= 0;
+                request = queue.peek()) {
+            request.fail(ResponseStatus.UNKNOWN_GROUP, new UnknownGroupException(String.valueOf(reason.getMessage())));
+            queue.poll();
         }
     }
 
@@ -219,7 +295,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                                         "the state machine threw an exception while applying the command, so the"
                                                 + " command may be partly applied; see the logs of the nodes"));
             case DISK_FULL -> request.fail(status, diskFull());
-            case LEADER_LOST, SHUTTING_DOWN, WINDOW_EXCEEDED, CHANGE_REFUSED, CHANGE_DELAYED, TOO_OLD ->
+            case LEADER_LOST, SHUTTING_DOWN, WINDOW_EXCEEDED, CHANGE_REFUSED, CHANGE_DELAYED, TOO_OLD, UNKNOWN_GROUP ->
                 request.fail(status, new ClientException("command refused: status=" + status + "; it was not applied"));
         }
         commands.remove(sequence);
@@ -345,14 +421,11 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
         bytes.wrap(request.bytes(), 0, request.length());
         final ReadMode mode = request.mode();
+        final long sequence;
         try {
-            final long sequence = mode == null
+            sequence = mode == null
                     ? client.offerCommand(bytes, 0, bytes.capacity(), request.deadlineNs())
                     : client.offerQuery(bytes, 0, bytes.capacity(), mode, request.deadlineNs());
-            if (sequence > 0) {
-                (mode == null ? commands : queries).put(sequence, request);
-            }
-            return sequence > 0;
         } catch (final CommandTooLargeException e) {
             request.fail(ResponseStatus.TOO_LARGE, e);
             return true;
@@ -363,6 +436,10 @@ final class RequestPump implements Runnable, ReplyHandler {
                             + "; increase the heap of this process"));
             return true;
         }
+        if (sequence > 0) {
+            (mode == null ? commands : queries).put(sequence, request);
+        }
+        return sequence > 0;
     }
 
     private void finish(final ClientException reason) {
@@ -383,6 +460,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         returned.forEach(request -> failUnsent(request, reason));
         again.forEach(request -> failUnsent(request, reason));
         failQueued(reason);
+        ended.complete(true);
     }
 
     private void failQueued(final ClientException reason) {

@@ -54,7 +54,10 @@ public enum ResponseStatus {
      * the client first tries the query on the leader, and only then reports this status. Ask again later, or allow an
      * older state. A node that is loading a snapshot rejects all local queries with this status.
      */
-    TOO_OLD(14);
+    TOO_OLD(14),
+
+    /** No host has a replica of the group. The client itself sets this status. The request was not sent. */
+    UNKNOWN_GROUP(15);
 
     private static final ResponseStatus[] BY_CODE = values();
 

@@ -10,6 +10,7 @@ import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
 import io.balsa.codec.sbe.client.LeaderChangeDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
+import io.balsa.codec.sbe.client.PongDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.StatusReplyDecoder;
 import io.balsa.link.MemberAddress;
@@ -61,6 +62,7 @@ public final class StatusProbe implements AutoCloseable {
     private final MemberLookup lookup;
     private final RequestEncoder encoder = new RequestEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private int groupId = ClientFrame.NO_GROUP;
     private boolean greeted;
     /** Whether the node has sent anything over this connection. */
     private boolean heard;
@@ -132,6 +134,12 @@ public final class StatusProbe implements AutoCloseable {
         report = null;
         ask(timeout, () -> encoder.statusRequest(connection.sendBuffer(), CORRELATION_ID), () -> report != null);
         return Objects.requireNonNull(report);
+    }
+
+    /** Addresses the following requests to the replica of one group on a {@code RaftHost}. */
+    public void group(final int id) {
+        groupId = id;
+        disconnect();
     }
 
     /**
@@ -255,7 +263,7 @@ public final class StatusProbe implements AutoCloseable {
                 selector.select(NO_ACTION, leftMs);
                 if (isOpen && !greeted && connection.finishConnect()) {
                     greeted = true;
-                    encoder.hello(connection.sendBuffer(), clusterId);
+                    encoder.hello(connection.sendBuffer(), clusterId, groupId);
                     question.run();
                 }
                 if (greeted) {
@@ -335,7 +343,7 @@ public final class StatusProbe implements AutoCloseable {
                 welcome.skipLeaderAddress();
                 memberList = MemberList.text(welcome, frameOffset + frameLength);
             }
-            case LeaderChangeDecoder.TEMPLATE_ID -> {}
+            case LeaderChangeDecoder.TEMPLATE_ID, PongDecoder.TEMPLATE_ID -> {}
             default -> throw new IOException("unexpected message: templateId=" + header.templateId());
         }
     }

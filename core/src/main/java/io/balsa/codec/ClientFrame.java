@@ -26,6 +26,15 @@ public final class ClientFrame {
     public static final int MAX_CONTROL_LENGTH =
             HEAD_LENGTH + StatusReplyEncoder.BLOCK_LENGTH + Short.BYTES + MAX_TEXT_LENGTH;
 
+    /** The version of the protocol that has groups, channels and growing messages. */
+    public static final int GROUPS_VERSION = 1;
+
+    /** Stands for the group in a hello that addresses the host itself. */
+    public static final int HOST = -1;
+
+    /** Stands for the group of a client that names none. Such a client uses version 0, which all releases know. */
+    public static final int NO_GROUP = -2;
+
     private ClientFrame() {}
 
     /** Returns an upper limit for the length of any message, in bytes. */

@@ -21,6 +21,7 @@ final class ClientAddresses {
     private volatile Map<Integer, String> byNode;
     private volatile String otherMembers = "";
     private int listVersion;
+    private Map<Integer, String> others = Map.of();
 
     /** Starts with the addresses in the settings. Clients get a list of the members only after {@link #replace}. */
     ClientAddresses(final GatewayConfig config) {
@@ -30,14 +31,9 @@ final class ClientAddresses {
 
     void replace(final Map<Integer, String> addresses, final IntPredicate isMember) {
         byNode = Map.copyOf(addresses);
-        String list = "";
-        for (final Map.Entry<Integer, String> node : new TreeMap<>(addresses).entrySet()) {
-            final String longer = (list.isEmpty() ? "" : list + ",") + node.getKey() + "=" + node.getValue();
-            final boolean fits = longer.getBytes(StandardCharsets.UTF_8).length <= MAX_LIST_BYTES;
-            if (fits && node.getKey() != nodeId && isMember.test(node.getKey())) {
-                list = longer;
-            }
-        }
+        others = new TreeMap<>(addresses);
+        others.keySet().removeIf(id -> id == nodeId || !isMember.test(id));
+        final String list = otherMembers(id -> true);
         if (!list.equals(otherMembers)) {
             otherMembers = list;
             listVersion++;
@@ -70,5 +66,17 @@ final class ClientAddresses {
      */
     String otherMembers() {
         return otherMembers;
+    }
+
+    /** Like {@link #otherMembers()}, but only the members of one group. Only the gateway's thread may call this. */
+    String otherMembers(final IntPredicate isInGroup) {
+        String list = "";
+        for (final Map.Entry<Integer, String> node : others.entrySet()) {
+            if (isInGroup.test(node.getKey())) {
+                final String longer = (list.isEmpty() ? "" : list + ",") + node.getKey() + "=" + node.getValue();
+                list = longer.getBytes(StandardCharsets.UTF_8).length <= MAX_LIST_BYTES ? longer : list;
+            }
+        }
+        return list;
     }
 }

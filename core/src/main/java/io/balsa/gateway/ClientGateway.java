@@ -5,19 +5,23 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.IngressRing;
 import io.balsa.client.LocalPort;
+import io.balsa.client.ServedGroup;
 import io.balsa.client.SessionGuard;
 import io.balsa.client.StatusSource;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Serves clients over TCP, or through memory if they run in the same process. The gateway puts their requests on the {@link IngressRing}
  * and sends them the answers from the {@link EgressRing}.
  *
  * <pre>
- *   socket -> RequestReader -> RequestDispatcher -> IngressRing
+ *   socket -> RequestReader -> ChannelDispatcher -> RequestDispatcher -> IngressRing
  *                                    |  hello, ping, status, refusals
  *                                    v
  *   socket <------------------- ReplyWriter <- ReplyRouter <- EgressRing
@@ -38,14 +42,15 @@ public final class ClientGateway implements ClientPort {
 
     private final GatewayConfig config;
     private final ClientAddresses addresses;
-    private final EgressRing egress;
+    private final List<EgressRing> egressRings = new ArrayList<>();
+    private final Int2ObjectHashMap<GatewayGroup> groups = new Int2ObjectHashMap<>();
     private final GatewayCounters counters = new GatewayCounters();
     private final RefusalLog refusalLog = new RefusalLog();
     private final ConnectionBuffers memory;
     private final ConnectionTable connections;
     private final ReplyWriter writer;
     private final ReplyRouter router;
-    private final RequestDispatcher dispatcher;
+    private final ChannelDispatcher dispatcher;
     private final RequestReader reader;
     private final ConnectionAcceptor acceptor;
     private final GatewayLocalPort localPort;
@@ -72,15 +77,14 @@ public final class ClientGateway implements ClientPort {
         requireFit("maxCommandBytes", config.maxCommandBytes(), "ingress", ingress.maxCommandBytes());
         requireFit("maxResponseBytes", config.maxResponseBytes(), "egress", egress.maxResponseBytes());
         this.config = config;
-        this.egress = egress;
+        egressRings.add(egress);
         addresses = new ClientAddresses(config);
-        final Leadership leadership = new Leadership();
-        final SessionRoutes routes = new SessionRoutes(config.maxConnections());
+        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true)));
         memory = new ConnectionBuffers(config.connectionBufferBytes(), config.bufferMemoryBytes());
-        connections = new ConnectionTable(config.maxConnections(), memory, routes, counters);
+        connections = new ConnectionTable(config.maxConnections(), memory, counters);
         writer = new ReplyWriter(config, addresses, connections, counters);
-        router = new ReplyRouter(config.gatewayId(), connections, routes, leadership, writer);
-        dispatcher = new RequestDispatcher(config, ingress, status, leadership, routes, writer, counters, refusalLog);
+        router = new ReplyRouter(config.gatewayId(), connections, groups, writer);
+        dispatcher = new ChannelDispatcher(config, groups, connections, writer, counters, refusalLog);
         reader = new RequestReader(
                 config.connectionBufferBytes(), connections, dispatcher, writer, counters, refusalLog);
         acceptor = new ConnectionAcceptor(selector, config.bindAddress(), connections, reader, counters);
@@ -95,7 +99,49 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public void guardSessions(final SessionGuard guard) {
-        dispatcher.guardSessions(guard);
+        groups.get(0).guardSessions(guard);
+    }
+
+    @Override
+    public void addGroup(final ServedGroup group) {
+        requireFit(
+                "maxCommandBytes",
+                config.maxCommandBytes(),
+                "ingress",
+                group.ingress().maxCommandBytes());
+        requireFit(
+                "maxResponseBytes",
+                config.maxResponseBytes(),
+                "egress",
+                egressRings.get(0).forGroup(group.groupId()).maxResponseBytes());
+        removeGroup(group.groupId());
+        groups.put(group.groupId(), new GatewayGroup(group));
+    }
+
+    @Override
+    public void removeGroup(final int groupId) {
+        if (groups.containsKey(groupId)) {
+            drainEgress();
+            groups.remove(groupId).channels().forEach(writer::end);
+        }
+    }
+
+    @Override
+    public void shed(final long connectionId) {
+        final GatewayChannel channel = connections.find(connectionId);
+        if (channel != null) {
+            writer.shed(channel);
+        }
+    }
+
+    @Override
+    public boolean isOpen(final long connectionId) {
+        return connections.isOpen(connectionId);
+    }
+
+    @Override
+    public void addReplies(final EgressRing replies) {
+        egressRings.add(replies);
     }
 
     @Override
@@ -119,8 +165,8 @@ public final class ClientGateway implements ClientPort {
     @Override
     public int doWork(final long nowNs) {
         tellTime(nowNs);
-        dispatcher.beginCycle();
-        int workCount = reader.retryBlocked();
+        int workCount = dispatcher.beginCycle();
+        workCount += reader.retryBlocked();
         workCount += drainEgress();
         workCount += writer.flushAll();
         if (!started || nowNs - nextHousekeepingNs >= 0) {
@@ -137,9 +183,10 @@ public final class ClientGateway implements ClientPort {
     @Override
     public void tellBusy(final long connectionId) {
         drainEgress();
-        final GatewayConnection connection = connections.find(connectionId);
-        if (connection != null && connection.state() == GatewayConnection.State.OPEN) {
-            writer.pong(connection, BUSY_NONCE);
+        final GatewayChannel channel = connections.find(connectionId);
+        if (channel != null && channel.connection().state() == GatewayConnection.State.OPEN) {
+            final GatewayConnection connection = channel.connection();
+            writer.pong(channel, BUSY_NONCE);
             // Write even if the socket was full before: no thread runs the selector now.
             if (connection.isConnected()) {
                 writer.flush(connection);
@@ -187,11 +234,13 @@ public final class ClientGateway implements ClientPort {
 
     private int drainEgress() {
         int total = 0;
-        int count;
-        do {
-            count = egress.poll(router, EGRESS_BATCH);
-            total += count;
-        } while (count >= EGRESS_BATCH);
+        for (int i = 0; i < egressRings.size(); i++) {
+            int count;
+            do {
+                count = egressRings.get(i).poll(router, EGRESS_BATCH);
+                total += count;
+            } while (count >= EGRESS_BATCH);
+        }
         return total;
     }
 

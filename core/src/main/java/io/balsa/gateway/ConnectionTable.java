@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   +-----------------+----------+
  * </pre>
  *
+ * <p>A channel gets its id in the same way, with the slot of its connection.
+ *
  * <p>The table has a few reserved slots in addition to the connection limit. They serve clients that ask for the node's status, and clients
  * that must be told why they are rejected. Threading: the gateway's thread.
  */
@@ -25,27 +27,28 @@ final class ConnectionTable {
     /** Largest connection limit that can be configured. */
     static final int MAX_CONNECTIONS = 65_000;
 
+    /** Most channels of all connections together. A channel takes about 200 bytes. */
+    static final int MAX_CHANNELS = 1 << 20;
+
+    /** Most channels of one connection, so that one client cannot take all. */
+    static final int MAX_CONNECTION_CHANNELS = MAX_CHANNELS / 8;
+
     private static final int SLOT_BITS = 16;
     private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
     private static final int SPARE_SLOTS = 16;
 
     private final int maxConnections;
     private final ConnectionBuffers memory;
-    private final SessionRoutes routes;
     private final GatewayCounters counters;
     private final @Nullable GatewayConnection[] slots;
     private final int[] freeSlots;
     private int freeCount;
     private long lastNumber;
+    private int channelCount;
 
-    ConnectionTable(
-            final int maxConnections,
-            final ConnectionBuffers memory,
-            final SessionRoutes routes,
-            final GatewayCounters counters) {
+    ConnectionTable(final int maxConnections, final ConnectionBuffers memory, final GatewayCounters counters) {
         this.maxConnections = maxConnections;
         this.memory = memory;
-        this.routes = routes;
         this.counters = counters;
         slots = new GatewayConnection[maxConnections + SPARE_SLOTS];
         freeSlots = new int[slots.length];
@@ -96,25 +99,60 @@ final class ConnectionTable {
     /** Closes a connection if it is open, and frees its slot. */
     void close(final GatewayConnection connection) {
         if (connection.isConnected()) {
-            routes.detach(connection);
+            channelCount -= connection.channels().size();
+            connection.channels().close();
             connection.closeLink();
             freeSlots[freeCount++] = connection.slot();
             counters.onConnections(openCount());
         }
     }
 
-    /** Returns the connection with the given id, or null if it is closed. */
+    /** Opens the channel that the client has switched to. The caller must close it if {@link #hasTooManyChannels}. */
+    GatewayChannel openChannel(final GatewayConnection connection) {
+        lastNumber++;
+        channelCount++;
+        final GatewayChannel channel = new GatewayChannel(
+                connection, connection.channels().readNumber(), (lastNumber << SLOT_BITS) | connection.slot());
+        connection.channels().add(channel);
+        return channel;
+    }
+
+    boolean hasTooManyChannels(final GatewayConnection connection) {
+        return channelCount > MAX_CHANNELS || connection.channels().size() > MAX_CONNECTION_CHANNELS;
+    }
+
+    /** Ends a channel. A root channel ends with its connection. */
+    void end(final GatewayChannel channel) {
+        if (channel.isRoot()) {
+            channel.connection().end();
+        } else if (channel.connection().channels().remove(channel)) {
+            channelCount--;
+        }
+    }
+
+    /** Returns the channel with the given id, or null if it is closed. */
     @Nullable
-    GatewayConnection find(final long connectionId) {
+    GatewayChannel find(final long connectionId) {
+        final GatewayConnection connection = inSlotOf(connectionId);
+        return connection != null && connection.isConnected()
+                ? connection.channels().find(connectionId)
+                : null;
+    }
+
+    /** Returns whether a channel still takes answers. Threading: as {@link #userOf}. */
+    boolean isOpen(final long connectionId) {
+        final GatewayConnection connection = inSlotOf(connectionId);
+        return connection != null && connection.channels().isOpen(connectionId);
+    }
+
+    private @Nullable GatewayConnection inSlotOf(final long connectionId) {
         final int slot = slotOf(connectionId);
-        final GatewayConnection connection = slot < slots.length ? slots[slot] : null;
-        return connection != null && connection.isConnected() && connection.id() == connectionId ? connection : null;
+        return slot < slots.length ? slots[slot] : null;
     }
 
     /** Returns the user of a connection. Any thread that has got the id from the gateway may call this, because a slot keeps its object. */
     String userOf(final long connectionId) {
-        final int slot = slotOf(connectionId);
-        final GatewayConnection connection = slot < slots.length ? slots[slot] : null;
+        final GatewayConnection connection = inSlotOf(connectionId);
         return connection == null ? CertificateUser.NONE : connection.userOf(connectionId);
     }
 

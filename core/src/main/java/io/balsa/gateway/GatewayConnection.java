@@ -45,9 +45,6 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         void onWritable(GatewayConnection connection);
     }
 
-    /** Value of {@link #sessionId} while no session is attached. */
-    static final long NO_SESSION = 0;
-
     /**
      * Maximum memory for the answers that a client has not read yet. A client always gets one send buffer, even if that buffer exceeds this
      * limit. The limit is high because the answers to a thousand requests can be ready at once.
@@ -81,8 +78,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Null without an open socket. The apply thread reads this, perhaps after another client has got the slot. */
     private volatile @Nullable Login login;
 
-    private long sessionId;
-    private long leadershipVersion;
+    private volatile ConnectionChannels channels;
+    private int version;
     /** The {@link ClientAddresses#listVersion} of the last member list that was sent to the client. */
     private int listVersion;
     /** Time when bytes were last read. If reading was paused, the time when it resumed. */
@@ -99,6 +96,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         this.slot = slot;
         this.memory = memory;
         this.events = events;
+        channels = new ConnectionChannels(new GatewayChannel(this, GatewayChannel.ROOT, 0));
     }
 
     /** Starts serving a client. */
@@ -112,7 +110,9 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         writePending = false;
         readsLastMessages = false;
         login = null;
-        sessionId = NO_SESSION;
+        channels = new ConnectionChannels(new GatewayChannel(this, GatewayChannel.ROOT, newId));
+        version = 0;
+        listVersion = 0;
         lastReadNs = nowNs;
         waitingSinceNs = nowNs;
         state = State.GREETING;
@@ -279,9 +279,9 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         updateInterest();
     }
 
-    void welcome(final long currentLeadershipVersion) {
+    void welcome(final int protocolVersion) {
         enter(State.OPEN);
-        leadershipVersion = currentLeadershipVersion;
+        version = protocolVersion;
         if (link instanceof SocketLink socket) {
             login = new Login(id, CertificateUser.of(socket.channel()));
         }
@@ -304,6 +304,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
      * disconnected because it did not read earlier messages.
      */
     void end() {
+        channels.end();
         if (isConnected()) {
             enter(State.ENDING);
             endingSinceNs = waitingSinceNs;
@@ -322,14 +323,6 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return before;
     }
 
-    void sessionId(final long attachedSessionId) {
-        sessionId = attachedSessionId;
-    }
-
-    long sessionId() {
-        return sessionId;
-    }
-
     /** Returns the user name in the client's certificate. Empty before the handshake, or if the client has no user name. */
     String user() {
         return userOf(id);
@@ -338,13 +331,20 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Like {@link #user}, but empty if this slot no longer has the given connection. Any thread may call this. */
     String userOf(final long connectionId) {
         final Login known = login;
-        return known != null && known.connectionId == connectionId ? known.user : CertificateUser.NONE;
+        // The channels of a connection have higher ids than the connection, and those of earlier connections have lower
+        // ones.
+        return known != null && known.connectionId <= connectionId ? known.user : CertificateUser.NONE;
     }
 
     private record Login(long connectionId, String user) {}
 
-    long id() {
-        return id;
+    ConnectionChannels channels() {
+        return channels;
+    }
+
+    /** Returns the version of the protocol that the client uses. */
+    int version() {
+        return version;
     }
 
     int slot() {
@@ -376,11 +376,6 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Returns whether some bytes are waiting for the link to become writable. */
     boolean isWritePending() {
         return writePending;
-    }
-
-    /** Returns the gateway's count of leader changes at the time of the client's handshake. */
-    long leadershipVersion() {
-        return leadershipVersion;
     }
 
     /** Returns for how long the connection has been in the state ENDING, in nanoseconds; 0 in any other state. */

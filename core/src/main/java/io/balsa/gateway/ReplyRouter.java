@@ -2,6 +2,7 @@ package io.balsa.gateway;
 
 import io.balsa.client.EgressHandler;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -15,21 +16,24 @@ final class ReplyRouter implements EgressHandler {
 
     private final long gatewayId;
     private final ConnectionTable connections;
-    private final SessionRoutes routes;
-    private final Leadership leadership;
+    private final Int2ObjectHashMap<GatewayGroup> groups;
     private final ReplyWriter writer;
+    private int groupId;
 
     ReplyRouter(
             final long gatewayId,
             final ConnectionTable connections,
-            final SessionRoutes routes,
-            final Leadership leadership,
+            final Int2ObjectHashMap<GatewayGroup> groups,
             final ReplyWriter writer) {
         this.gatewayId = gatewayId;
         this.connections = connections;
-        this.routes = routes;
-        this.leadership = leadership;
+        this.groups = groups;
         this.writer = writer;
+    }
+
+    @Override
+    public void onGroup(final int id) {
+        groupId = id;
     }
 
     @Override
@@ -40,17 +44,18 @@ final class ReplyRouter implements EgressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final GatewayConnection connection = routes.find(sessionId);
-        if (connection != null) {
-            writer.commandReply(connection, sessionId, sequence, status, buffer, offset, length);
+        final GatewayGroup group = groups.get(groupId);
+        final GatewayChannel channel = group == null ? null : group.find(sessionId);
+        if (channel != null) {
+            writer.commandReply(channel, sessionId, sequence, status, buffer, offset, length);
         }
     }
 
     @Override
     public void onCommandRefusal(final long connectionId, final long sessionId, final long sequence, final int status) {
-        final GatewayConnection connection = connections.find(connectionId);
-        if (connection != null) {
-            writer.commandReply(connection, sessionId, sequence, status, NOTHING, 0, 0);
+        final GatewayChannel channel = connections.find(connectionId);
+        if (channel != null) {
+            writer.commandReply(channel, sessionId, sequence, status, NOTHING, 0, 0);
         }
     }
 
@@ -61,9 +66,9 @@ final class ReplyRouter implements EgressHandler {
             final long correlationId,
             final long sessionId,
             final int window) {
-        final GatewayConnection connection = openerGatewayId == gatewayId ? connections.find(connectionId) : null;
-        if (connection != null) {
-            writer.sessionOpened(connection, correlationId, sessionId, window);
+        final GatewayChannel channel = openerGatewayId == gatewayId ? connections.find(connectionId) : null;
+        if (channel != null) {
+            writer.sessionOpened(channel, correlationId, sessionId, window);
         }
     }
 
@@ -75,19 +80,22 @@ final class ReplyRouter implements EgressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final GatewayConnection connection = connections.find(connectionId);
-        if (connection != null) {
-            writer.reply(connection, correlationId, status, buffer, offset, length);
+        final GatewayChannel channel = connections.find(connectionId);
+        if (channel != null) {
+            writer.reply(channel, correlationId, status, buffer, offset, length);
         }
     }
 
     @Override
     public void onLeaderChanged(final int leaderId, final boolean self) {
-        leadership.change(leaderId, self);
-        for (int slot = 0; slot < connections.capacity(); slot++) {
-            final GatewayConnection connection = connections.at(slot);
-            if (connection != null && connection.state() == GatewayConnection.State.OPEN) {
-                writer.leaderChange(connection, leaderId);
+        final GatewayGroup group = groups.get(groupId);
+        if (group == null) {
+            return;
+        }
+        group.onLeaderChanged(leaderId, self);
+        for (final GatewayChannel channel : group.channels()) {
+            writer.leaderChange(channel, leaderId);
+            if (channel.isRoot()) {
                 // Flush each connection immediately; otherwise, every connection would need a buffer at the same time.
                 writer.flushAll();
             }

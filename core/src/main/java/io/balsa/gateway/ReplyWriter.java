@@ -5,6 +5,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.client.ChannelSwitchEncoder;
 import io.balsa.codec.sbe.client.ClientRefusedEncoder;
 import io.balsa.codec.sbe.client.ClientWelcomeEncoder;
 import io.balsa.codec.sbe.client.CommandReplyEncoder;
@@ -19,6 +20,7 @@ import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * Encodes the messages of the gateway. It collects the messages of each connection, and writes them with one call at the next flush.
@@ -51,6 +53,7 @@ final class ReplyWriter {
     private final ReplyEncoder reply = new ReplyEncoder();
     private final LeaderChangeEncoder leaderChange = new LeaderChangeEncoder();
     private final StatusReplyEncoder statusReply = new StatusReplyEncoder();
+    private final ChannelSwitchEncoder channelSwitch = new ChannelSwitchEncoder();
     private final PongEncoder pong = new PongEncoder();
 
     ReplyWriter(
@@ -66,49 +69,72 @@ final class ReplyWriter {
         toFlush = new GatewayConnection[connections.capacity()];
     }
 
-    void welcome(final GatewayConnection connection, final int leaderId, final long logOrigin) {
-        final int at = claim(connection, ClientFrame.MAX_CONTROL_LENGTH);
+    void welcome(final GatewayChannel channel) {
+        final GatewayGroup group = channel.group;
+        final int leaderId = group == null ? 0 : group.leaderId();
+        final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
-            welcome.wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+            welcome.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .clusterId(config.clusterId())
                     .nodeId(config.nodeId())
                     .leaderId(leaderId)
                     .maxCommandBytes(config.maxCommandBytes())
                     .maxResponseBytes(config.maxResponseBytes())
-                    .logOrigin(logOrigin)
+                    .logOrigin(group == null ? 0 : group.served().status().logOrigin())
                     .leaderAddress(addresses.of(leaderId))
-                    .memberAddresses(addresses.otherMembers());
-            connection.noteMemberList(addresses.listVersion());
-            commit(connection, welcome.limit() - at);
+                    .memberAddresses(
+                            group == null
+                                    ? addresses.otherMembers()
+                                    : addresses.otherMembers(group.served().isMember()));
+            if (channel.isRoot()) {
+                channel.connection().noteMemberList(addresses.listVersion());
+            }
+            commit(channel.connection(), welcome.limit() - at);
         }
     }
 
-    void refused(final GatewayConnection connection, final RefusalReason reason, final String text) {
-        final int at = claim(connection, ClientFrame.MAX_CONTROL_LENGTH);
+    /** Ends a channel, and tells the client why. */
+    void refused(final GatewayChannel channel, final RefusalReason reason, final String text) {
+        final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
-            refused.wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+            refused.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .reason(reason)
                     .reasonText(text);
-            commit(connection, refused.limit() - at);
+            commit(channel.connection(), refused.limit() - at);
+        }
+        connections.end(channel);
+    }
+
+    /** Ends a channel because too many of its requests are waiting. */
+    void shed(final GatewayChannel channel) {
+        counters.onBackPressure();
+        refused(channel, RefusalReason.OVERLOADED, "too many requests are waiting for the group");
+    }
+
+    /** Ends a channel that the client has replaced, or must replace. */
+    void end(final GatewayChannel channel) {
+        if (channel.isRoot()) {
+            connections.end(channel);
+        } else {
+            refused(channel, RefusalReason.UNAVAILABLE, "the host has closed the channel");
         }
     }
 
-    void sessionOpened(
-            final GatewayConnection connection, final long correlationId, final long sessionId, final int window) {
+    void sessionOpened(final GatewayChannel channel, final long correlationId, final long sessionId, final int window) {
         final int length = ClientFrame.HEAD_LENGTH + SessionOpenedEncoder.BLOCK_LENGTH;
-        final int at = claim(connection, length);
+        final int at = claim(channel, length);
         if (at != SendBuffer.FULL) {
             sessionOpened
-                    .wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .correlationId(correlationId)
                     .sessionId(sessionId)
                     .window(window);
-            commit(connection, length);
+            commit(channel.connection(), length);
         }
     }
 
     void commandReply(
-            final GatewayConnection connection,
+            final GatewayChannel channel,
             final long sessionId,
             final long sequence,
             final int status,
@@ -119,68 +145,68 @@ final class ReplyWriter {
         if (headLength + bodyLength > largestFrame) {
             // The response limit in the log may be higher than the limit that this node has sent to the client. Send an
             // error instead. Otherwise the client would treat the long frame as damaged and repeat the command forever.
-            commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
+            commandReply(channel, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }
-        final int at = claim(connection, headLength + bodyLength);
+        final int at = claim(channel, headLength + bodyLength);
         if (at != SendBuffer.FULL) {
             commandReply
-                    .wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .sessionId(sessionId)
                     .sequence(sequence)
                     .status((short) status);
-            connection.sendBuffer().buffer().putBytes(at + headLength, body, offset, bodyLength);
-            commit(connection, headLength + bodyLength);
+            bufferOf(channel).putBytes(at + headLength, body, offset, bodyLength);
+            commit(channel.connection(), headLength + bodyLength);
             counters.onReply();
         }
     }
 
     void reply(
-            final GatewayConnection connection,
+            final GatewayChannel channel,
             final long correlationId,
             final int status,
             final DirectBuffer body,
             final int offset,
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + ReplyEncoder.BLOCK_LENGTH;
-        final int at = claim(connection, headLength + bodyLength);
+        final int at = claim(channel, headLength + bodyLength);
         if (at != SendBuffer.FULL) {
-            reply.wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+            reply.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .correlationId(correlationId)
                     .status((short) status);
-            connection.sendBuffer().buffer().putBytes(at + headLength, body, offset, bodyLength);
-            commit(connection, headLength + bodyLength);
+            bufferOf(channel).putBytes(at + headLength, body, offset, bodyLength);
+            commit(channel.connection(), headLength + bodyLength);
             counters.onReply();
         }
     }
 
-    void leaderChange(final GatewayConnection connection, final int leaderId) {
-        final int at = claim(connection, ClientFrame.MAX_CONTROL_LENGTH);
+    void leaderChange(final GatewayChannel channel, final int leaderId) {
+        final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
             leaderChange
-                    .wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .leaderId(leaderId)
                     .leaderAddress(addresses.of(leaderId));
-            commit(connection, leaderChange.limit() - at);
+            commit(channel.connection(), leaderChange.limit() - at);
         }
     }
 
     /** Makes the client reconnect. On the new connection, it sends all unanswered commands again, in order. */
-    void reconnect(final GatewayConnection connection, final int leaderId) {
-        leaderChange(connection, leaderId);
-        connection.end();
+    void reconnect(final GatewayChannel channel, final int leaderId) {
+        leaderChange(channel, leaderId);
+        end(channel);
     }
 
-    void status(final GatewayConnection connection, final long correlationId, final StatusSource source) {
-        final int at = claim(connection, ClientFrame.MAX_CONTROL_LENGTH);
+    void status(final GatewayChannel channel, final long correlationId, final StatusSource source) {
+        final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
             statusReply
-                    .wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .correlationId(correlationId)
                     .clusterId(config.clusterId())
                     .nodeId(config.nodeId());
             source.fill(statusReply);
-            commit(connection, statusReply.limit() - at);
+            commit(channel.connection(), statusReply.limit() - at);
         }
     }
 
@@ -191,22 +217,22 @@ final class ReplyWriter {
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {
-            pong(connection, 0, addresses.otherMembers().getBytes(StandardCharsets.UTF_8));
+            pong(connection.channels().root(), 0, addresses.otherMembers().getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    void pong(final GatewayConnection connection, final long nonce) {
-        pong(connection, nonce, NO_BODY);
+    void pong(final GatewayChannel channel, final long nonce) {
+        pong(channel, nonce, NO_BODY);
     }
 
-    private void pong(final GatewayConnection connection, final long nonce, final byte[] body) {
+    private void pong(final GatewayChannel channel, final long nonce, final byte[] body) {
         final int headLength = ClientFrame.HEAD_LENGTH + PongEncoder.BLOCK_LENGTH;
-        final int at = claim(connection, headLength + body.length);
+        final int at = claim(channel, headLength + body.length);
         if (at != SendBuffer.FULL) {
-            pong.wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
+            pong.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .nonce(nonce);
-            connection.sendBuffer().buffer().putBytes(at + headLength, body);
-            commit(connection, headLength + body.length);
+            bufferOf(channel).putBytes(at + headLength, body);
+            commit(channel.connection(), headLength + body.length);
         }
     }
 
@@ -232,6 +258,26 @@ final class ReplyWriter {
             // The client reset the connection. It sends its unanswered requests again on its next connection.
             connections.close(connection);
         }
+    }
+
+    private static MutableDirectBuffer bufferOf(final GatewayChannel channel) {
+        return channel.connection().sendBuffer().buffer();
+    }
+
+    private int claim(final GatewayChannel channel, final int length) {
+        final GatewayConnection connection = channel.connection();
+        if (connection.channels().writeTo(channel)) {
+            final int switchLength = ClientFrame.HEAD_LENGTH + ChannelSwitchEncoder.BLOCK_LENGTH;
+            final int at = claim(connection, switchLength);
+            if (at == SendBuffer.FULL) {
+                return at;
+            }
+            channelSwitch
+                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
+                    .channel(channel.number());
+            commit(connection, switchLength);
+        }
+        return claim(connection, length);
     }
 
     private int claim(final GatewayConnection connection, final int length) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 
 /**
- * Reads the bytes from clients, splits them into frames and passes these to the {@link RequestDispatcher}.
+ * Reads the bytes from clients, splits them into frames and passes these to the {@link ChannelDispatcher}.
  *
  * <p>If the ingress ring is full, the gateway stops reading the connection and keeps its next frame. The socket buffer fills up, and TCP
  * slows the client down. Nothing is lost, and other clients do not wait.
@@ -18,7 +18,7 @@ import java.nio.ByteOrder;
  */
 final class RequestReader implements GatewayConnection.Events {
     private final ConnectionTable connections;
-    private final RequestDispatcher dispatcher;
+    private final ChannelDispatcher dispatcher;
     private final ReplyWriter writer;
     private final GatewayCounters counters;
     private final RefusalLog refusalLog;
@@ -32,7 +32,7 @@ final class RequestReader implements GatewayConnection.Events {
     RequestReader(
             final int bufferBytes,
             final ConnectionTable connections,
-            final RequestDispatcher dispatcher,
+            final ChannelDispatcher dispatcher,
             final ReplyWriter writer,
             final GatewayCounters counters,
             final RefusalLog refusalLog) {
@@ -141,7 +141,7 @@ final class RequestReader implements GatewayConnection.Events {
                     received.consume(length);
                     taken++;
                 }
-                case BLOCKED -> {
+                case BLOCKED, LATER -> {
                     block(connection);
                     return taken;
                 }

@@ -5,6 +5,7 @@ import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -42,6 +43,17 @@ public final class ReceiveBuffer extends SocketBuffer {
         head = 0;
         tail = length;
         other.clear();
+    }
+
+    /** Adds a copy of a frame that was received elsewhere. The memory grows if necessary. */
+    public void append(final DirectBuffer source, final int offset, final int length) {
+        compact();
+        if (capacity() - tail < length) {
+            reserve(Math.max(2 * capacity(), tail + length));
+        }
+        buffer.putBytes(tail, source, offset, length);
+        WireFrame.putLength(buffer, tail, length);
+        tail += length;
     }
 
     /** Returns the memory that holds the frames; {@link #fill} may move the frames within this memory. */

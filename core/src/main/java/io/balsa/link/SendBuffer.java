@@ -1,5 +1,6 @@
 package io.balsa.link;
 
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import java.io.IOException;
@@ -72,6 +73,20 @@ public final class SendBuffer extends SocketBuffer {
         }
         buffer.putBytes(at, source, offset, length);
         commit(length);
+        return true;
+    }
+
+    /** Moves frames to another buffer, oldest first, until that buffer is full. Returns whether all frames have moved. */
+    public boolean moveTo(final SendBuffer target) {
+        while (!isEmpty()) {
+            final int length = WireFrame.length(buffer, head);
+            target.reserve(length + ClientFrame.MAX_CONTROL_LENGTH);
+            if (!target.append(buffer, head, length)) {
+                return false;
+            }
+            head += length;
+        }
+        clear();
         return true;
     }
 

@@ -32,6 +32,7 @@ public abstract class SocketBuffer {
     boolean hasChecksums = true;
 
     private ByteBuffer bytes = NO_MEMORY;
+    private boolean isOnHeap;
 
     /** Allocates a direct buffer. If no direct memory is left, allocates a heap buffer. */
     public static ByteBuffer allocate(final int capacityBytes) {
@@ -45,6 +46,13 @@ public abstract class SocketBuffer {
     /** Sets whether the frames have checksums. By default, they do. */
     public void useChecksums(final boolean areUsed) {
         hasChecksums = areUsed;
+    }
+
+    /** Replaces the memory with an empty array, which also grows on the heap. This is for frames that reach no socket from here. */
+    public void useHeap(final int capacityBytes) {
+        isOnHeap = true;
+        hasChecksums = false;
+        attach(ByteBuffer.allocate(capacityBytes));
     }
 
     /** Replaces the memory of this buffer; the buffer is empty afterwards. */
@@ -79,7 +87,7 @@ public abstract class SocketBuffer {
     /** Grows the memory if necessary; the bytes in use are kept. */
     public void reserve(final int capacityBytes) {
         if (capacityBytes > capacity()) {
-            final ByteBuffer larger = allocate(capacityBytes);
+            final ByteBuffer larger = isOnHeap ? ByteBuffer.allocate(capacityBytes) : allocate(capacityBytes);
             final int length = tail - head;
             buffer.getBytes(head, larger, 0, length);
             attach(larger);

@@ -3,7 +3,6 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.Replies.Told;
-import io.balsa.client.connection.ClusterIdentity;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientHelloDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
@@ -366,9 +365,9 @@ class QueryRequestsTest {
         private Runnable onTold = () -> {};
 
         private LoneQueries(final ClientConfig config, final Selector selector) {
-            final ClusterIdentity identity = new ClusterIdentity(config.clusterId());
-            leader = MemberConnection.toLeader(config, identity, selector, this, clock.nanoTime());
-            queries = new QueryRequests(config, identity, this, leader, selector, clock.nanoTime());
+            final ClientWiring wiring = ClientWiring.of(config, selector);
+            leader = MemberConnection.toLeader(config, wiring, this, clock.nanoTime());
+            queries = new QueryRequests(config, this, leader, wiring, clock.nanoTime());
         }
 
         private void offer(final int length) {

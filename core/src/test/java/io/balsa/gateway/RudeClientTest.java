@@ -6,7 +6,6 @@ import io.balsa.client.FakeCluster;
 import io.balsa.client.FakeNode;
 import io.balsa.client.ForeignFrames;
 import io.balsa.client.GatewayCounters;
-import io.balsa.client.IngressRing;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.StatusReplyDecoder;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,19 +52,11 @@ class RudeClientTest {
                 .maxConnections(2)
                 .build();
         final GatewayCounters counters = new GatewayCounters();
-        final SessionRoutes routes = new SessionRoutes(2);
         final ConnectionTable table =
-                new ConnectionTable(2, new ConnectionBuffers(32 * 1024, Long.MAX_VALUE), routes, counters);
+                new ConnectionTable(2, new ConnectionBuffers(32 * 1024, Long.MAX_VALUE), counters);
         final ReplyWriter writer = new ReplyWriter(config, new ClientAddresses(config), table, counters);
-        final RequestDispatcher dispatcher = new RequestDispatcher(
-                config,
-                new IngressRing(1 << 16),
-                reply -> {},
-                new Leadership(),
-                routes,
-                writer,
-                counters,
-                new RefusalLog());
+        final ChannelDispatcher dispatcher =
+                new ChannelDispatcher(config, new Int2ObjectHashMap<>(), table, writer, counters, new RefusalLog());
         final GatewayConnection.Events nothing = new NoEvents();
         try (Selector selector = Selector.open();
                 ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
@@ -73,7 +65,7 @@ class RudeClientTest {
             connection.welcome(0);
             while (!connection.isWritePending()
                     || connection.claim(ClientFrame.MAX_CONTROL_LENGTH) != SendBuffer.FULL) {
-                writer.pong(connection, 1);
+                writer.pong(connection.channels().root(), 1);
                 writer.flushAll();
             }
 

@@ -2,7 +2,10 @@ package io.balsa.client.connection;
 
 import io.balsa.link.MemberAddress;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,11 @@ public final class LeaderSearch {
     private final List<MemberAddress> configured;
     private List<MemberAddress> members;
     private int nextMember;
+
+    /** The hosts that have denied the group since a host last had it; null if there are none. */
+    private @Nullable Set<MemberAddress> withoutGroup;
+
+    private long withoutGroupSinceNs;
     private @Nullable MemberAddress hint;
     private int hintsFollowed;
     private @Nullable MemberAddress failed;
@@ -54,6 +62,49 @@ public final class LeaderSearch {
                 .distinct()
                 .toList();
         nextMember %= members.size();
+    }
+
+    /** Puts the members of a group before the other hosts, which may be many. */
+    public void preferMembers(final Collection<MemberAddress> groupMembers) {
+        members = members.stream()
+                .sorted(Comparator.comparing(member -> !groupMembers.contains(member)))
+                .toList();
+        nextMember = 0;
+    }
+
+    /** Adds hosts that may have the group. */
+    public void onHosts(final Collection<MemberAddress> hosts) {
+        members = Stream.concat(members.stream(), hosts.stream()).distinct().toList();
+    }
+
+    /**
+     * Records that a host has no replica of the group. Returns whether all hosts have said so; the count then starts again.
+     *
+     * @param askedNs time at which the client asked this host
+     */
+    public boolean onGroupUnknown(final MemberAddress host, final long askedNs) {
+        if (withoutGroup == null) {
+            withoutGroup = new HashSet<>();
+            withoutGroupSinceNs = askedNs;
+        }
+        withoutGroup.add(host);
+        final boolean isUnknown = withoutGroup.containsAll(members);
+        withoutGroup = isUnknown ? null : withoutGroup;
+        return isUnknown;
+    }
+
+    /** Called when a host has a replica of the group. */
+    public void onGroupKnown() {
+        withoutGroup = null;
+    }
+
+    /** Returns when the client asked the first of the hosts that have denied the group. */
+    public long withoutGroupSinceNs() {
+        return withoutGroupSinceNs;
+    }
+
+    public List<MemberAddress> members() {
+        return members;
     }
 
     /**

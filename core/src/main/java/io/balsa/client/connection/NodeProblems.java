@@ -18,9 +18,11 @@ public final class NodeProblems {
 
     private final Set<MemberAddress> wrongPorts = new HashSet<>();
     private String last = "";
+    private String lastReason = "";
 
     public void add(final MemberAddress node, final String problem) {
         last = node + " " + problem;
+        lastReason = problem;
         byNode.put(node, last);
         wrongPorts.remove(node);
     }
@@ -39,6 +41,11 @@ public final class NodeProblems {
     /** Returns whether the last problem with each of the given nodes was a {@link WrongPort}. Ignores the node {@code except}. */
     public boolean areWrongPorts(final List<MemberAddress> nodes, final MemberAddress except) {
         return nodes.stream().allMatch(node -> node.equals(except) || wrongPorts.contains(node));
+    }
+
+    /** Like {@link #last}, without the address. */
+    public String lastReason() {
+        return lastReason;
     }
 
     /** Returns the most recent problem; empty if there was none. */

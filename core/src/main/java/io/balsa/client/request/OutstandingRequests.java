@@ -2,6 +2,7 @@ package io.balsa.client.request;
 
 import io.balsa.link.SendBuffer;
 import io.balsa.link.SocketBuffer;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
@@ -32,19 +33,24 @@ public final class OutstandingRequests {
     /** Result of {@link #claim} if there is no room for another request. */
     public static final int FULL = -1;
 
-    private final UnsafeBuffer buffer;
-    private final int slotMask;
-    private final long[] positions;
-    private final int[] lengths;
-    private final long[] deadlinesNs;
-    /** For each request, whether the node on the current connection may have executed it or may still execute it. */
-    private final boolean[] inDoubtHere;
-    /** For each request, whether a node on an earlier connection may have executed it or may still execute it. */
-    private final boolean[] inDoubtBefore;
+    /** Memory up to this size is not worth releasing. */
+    private static final int KEPT_BYTES = 2048;
 
-    private final boolean[] answered;
+    private final UnsafeBuffer buffer;
+    private final int retainedBytes;
+    private final boolean isGrowing;
+    private int slotMask;
+    private long[] positions;
+    private int[] lengths;
+    private long[] deadlinesNs;
+    /** For each request, whether the node on the current connection may have executed it or may still execute it. */
+    private boolean[] inDoubtHere;
+    /** For each request, whether a node on an earlier connection may have executed it or may still execute it. */
+    private boolean[] inDoubtBefore;
+
+    private boolean[] answered;
     /** For each request, the connection on which it was sent; null if it is still to be sent. */
-    private final @Nullable SendBuffer[] carriers;
+    private @Nullable SendBuffer[] carriers;
 
     private long oldest;
     private long nextToSend;
@@ -60,16 +66,22 @@ public final class OutstandingRequests {
      * @param retainedBytes maximum number of bytes for their frames
      */
     public OutstandingRequests(final int maxOutstanding, final int retainedBytes) {
-        this(maxOutstanding, retainedBytes, 1);
+        this(maxOutstanding, retainedBytes, 1, false);
     }
 
-    /** @param firstSequence sequence of the first request */
-    public OutstandingRequests(final int maxOutstanding, final int retainedBytes, final long firstSequence) {
+    /**
+     * @param firstSequence sequence of the first request
+     * @param isGrowing whether to allocate memory only when requests need it
+     */
+    public OutstandingRequests(
+            final int maxOutstanding, final int retainedBytes, final long firstSequence, final boolean isGrowing) {
+        this.retainedBytes = retainedBytes;
+        this.isGrowing = isGrowing;
         oldest = firstSequence;
         nextToSend = firstSequence;
         next = firstSequence;
-        buffer = new UnsafeBuffer(SocketBuffer.allocate(retainedBytes));
-        final int slots = BitUtil.findNextPositivePowerOfTwo(maxOutstanding);
+        buffer = isGrowing ? new UnsafeBuffer(new byte[0]) : new UnsafeBuffer(SocketBuffer.allocate(retainedBytes));
+        final int slots = isGrowing ? 1 : BitUtil.findNextPositivePowerOfTwo(maxOutstanding);
         slotMask = slots - 1;
         positions = new long[slots];
         lengths = new int[slots];
@@ -158,10 +170,13 @@ public final class OutstandingRequests {
         if (next - oldest >= window) {
             return FULL;
         }
+        if (next - oldest > slotMask) {
+            resizeSlots(2 * (slotMask + 1));
+        }
         if (oldest == next) {
             tailPosition = 0;
             if (frameLength > buffer.capacity()) {
-                buffer.wrap(SocketBuffer.allocate(frameLength));
+                buffer.wrap(isGrowing ? ByteBuffer.allocate(frameLength) : SocketBuffer.allocate(frameLength));
             }
         }
         final int capacity = buffer.capacity();
@@ -173,10 +188,55 @@ public final class OutstandingRequests {
         }
         final long headPosition = oldest == next ? position : positions[slot(oldest)];
         if (frameLength > capacity || position + frameLength - headPosition > capacity) {
-            return FULL;
+            if (capacity >= retainedBytes) {
+                return FULL;
+            }
+            growBytes((int) Math.min(retainedBytes, 2L * Math.max(capacity, frameLength)));
+            return claim(frameLength, window);
         }
         positions[slot(next)] = position;
         return offset;
+    }
+
+    private void growBytes(final int capacityBytes) {
+        final byte[] larger = new byte[capacityBytes];
+        int position = 0;
+        for (long sequence = oldest; sequence < next; sequence++) {
+            final int slot = slot(sequence);
+            buffer.getBytes(offset(slot), larger, position, lengths[slot]);
+            positions[slot] = position;
+            position += lengths[slot];
+        }
+        tailPosition = position;
+        buffer.wrap(larger);
+    }
+
+    /** Doubles the slots, or shrinks them while none is in use. The mask changes last, so a full heap does no harm to a doubling. */
+    private void resizeSlots(final int count) {
+        positions = repeated(positions, new long[count], count);
+        lengths = repeated(lengths, new int[count], count);
+        deadlinesNs = repeated(deadlinesNs, new long[count], count);
+        inDoubtHere = repeated(inDoubtHere, new boolean[count], count);
+        inDoubtBefore = repeated(inDoubtBefore, new boolean[count], count);
+        answered = repeated(answered, new boolean[count], count);
+        carriers = repeated(carriers, new SendBuffer[count], count);
+        slotMask = count - 1;
+    }
+
+    /** Fills an array with copies of the old slots. Each sequence then finds its value under both the old and the new mask. */
+    private <T> T repeated(final T old, final T array, final int count) {
+        for (int at = 0; at + slotMask < count; at += slotMask + 1) {
+            System.arraycopy(old, 0, array, at, slotMask + 1);
+        }
+        return array;
+    }
+
+    /** Releases the memory that a burst of requests has taken. */
+    public void trim() {
+        if (isGrowing && oldest == next && buffer.capacity() > KEPT_BYTES) {
+            buffer.wrap(new byte[0]);
+            resizeSlots(1);
+        }
     }
 
     /**

@@ -4,6 +4,8 @@ import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ChangeClusterEncoder;
+import io.balsa.codec.sbe.client.ChannelCloseEncoder;
+import io.balsa.codec.sbe.client.ChannelSwitchEncoder;
 import io.balsa.codec.sbe.client.ClientHelloEncoder;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
@@ -50,6 +52,8 @@ public final class RequestEncoder {
     private final TakeSnapshotEncoder takeSnapshot = new TakeSnapshotEncoder();
     private final ChangeClusterEncoder changeCluster = new ChangeClusterEncoder();
     private final ReceiveEventsEncoder receiveEvents = new ReceiveEventsEncoder();
+    private final ChannelSwitchEncoder channelSwitch = new ChannelSwitchEncoder();
+    private final ChannelCloseEncoder channelClose = new ChannelCloseEncoder();
     private final PingEncoder ping = new PingEncoder();
     private byte[] credentials = {};
 
@@ -59,15 +63,47 @@ public final class RequestEncoder {
     }
 
     public boolean hello(final SendBuffer out, final long clusterId) {
-        final int length = ClientFrame.HEAD_LENGTH + ClientHelloEncoder.BLOCK_LENGTH;
+        return hello(out, clusterId, ClientFrame.NO_GROUP);
+    }
+
+    /** @param groupId a group, {@link ClientFrame#HOST} or {@link ClientFrame#NO_GROUP} */
+    public boolean hello(final SendBuffer out, final long clusterId, final int groupId) {
+        final boolean hasGroup = groupId != ClientFrame.NO_GROUP;
+        final int length = ClientFrame.HEAD_LENGTH + ClientHelloEncoder.BLOCK_LENGTH + (hasGroup ? Integer.BYTES : 0);
         final int at = out.claim(length);
         if (at == SendBuffer.FULL) {
             return false;
         }
         hello.wrapAndApplyHeader(out.buffer(), at + WireFrame.HEADER_LENGTH, header)
                 .clusterId(clusterId);
+        if (hasGroup) {
+            header.version(ClientFrame.GROUPS_VERSION);
+            out.buffer().putInt(hello.limit(), groupId, ByteOrder.LITTLE_ENDIAN);
+        }
         out.commit(length);
         return true;
+    }
+
+    public boolean channelSwitch(final SendBuffer out, final long channel) {
+        final int length = ClientFrame.HEAD_LENGTH + ChannelSwitchEncoder.BLOCK_LENGTH;
+        final int at = out.claim(length);
+        if (at == SendBuffer.FULL) {
+            return false;
+        }
+        channelSwitch
+                .wrapAndApplyHeader(out.buffer(), at + WireFrame.HEADER_LENGTH, header)
+                .channel(channel);
+        out.commit(length);
+        return true;
+    }
+
+    /** Switches to a channel and ends it. The buffer grows if it is full. */
+    public void channelClose(final SendBuffer out, final long channel) {
+        out.makeRoom(2 * ClientFrame.HEAD_LENGTH + ChannelSwitchEncoder.BLOCK_LENGTH);
+        channelSwitch(out, channel);
+        channelClose.wrapAndApplyHeader(
+                out.buffer(), out.claim(ClientFrame.HEAD_LENGTH) + WireFrame.HEADER_LENGTH, header);
+        out.commit(ClientFrame.HEAD_LENGTH);
     }
 
     public boolean sessionOpen(final SendBuffer out, final long correlationId) {

@@ -1,6 +1,7 @@
 package io.balsa.client.request;
 
 import java.util.Queue;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 
 /**
@@ -9,6 +10,7 @@ import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
  * <p>Threading: any thread.
  */
 public final class RequestPool {
+    private final int leastBytes;
     private final int requestBytes;
     private final Queue<CallbackRequest> free;
 
@@ -19,6 +21,12 @@ public final class RequestPool {
      * @param maxRequests maximum number of requests that the pool keeps
      */
     public RequestPool(final int requestBytes, final int maxRequests) {
+        this(requestBytes, requestBytes, maxRequests);
+    }
+
+    /** @param leastBytes size of the smallest reusable request; the pool replaces requests that turn out to be too small */
+    public RequestPool(final int leastBytes, final int requestBytes, final int maxRequests) {
+        this.leastBytes = leastBytes;
         this.requestBytes = requestBytes;
         free = new ManyToManyConcurrentArrayQueue<>(maxRequests);
     }
@@ -29,12 +37,16 @@ public final class RequestPool {
             return new CallbackRequest(length, this);
         }
         final CallbackRequest used = free.poll();
-        return used == null ? new CallbackRequest(requestBytes, this) : used;
+        if (used != null && used.capacityBytes() >= length) {
+            return used;
+        }
+        return new CallbackRequest(
+                Math.min(requestBytes, Math.max(leastBytes, BitUtil.findNextPositivePowerOfTwo(length))), this);
     }
 
     /** Takes back a request that is no longer in use. */
     void give(final CallbackRequest request) {
-        if (request.capacityBytes() == requestBytes) {
+        if (request.capacityBytes() <= requestBytes) {
             free.offer(request);
         }
     }

@@ -1,0 +1,125 @@
+package io.balsa.client;
+
+import io.balsa.client.request.RequestPool;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client for all groups of a cluster of {@code RaftHost}s. It has one thread, and one connection to each host that it uses.
+ *
+ * <pre>{@code
+ * try (GroupClient client = GroupClient.open("host1:9101,host2:9101")) {
+ *     byte[] response = client.group(42).command(command);
+ * }
+ * }</pre>
+ *
+ * <p>Each group has its own session, queue and limits, so a group without a leader delays no other group. The client remembers each leader.
+ * It follows a group that moves, also to hosts that are not in its settings.
+ *
+ * <p>Threading: any thread. The callbacks of all groups run on the client's thread, and must not block.
+ */
+public final class GroupClient implements AutoCloseable {
+    private static final int LEAST_REQUEST_BYTES = 64;
+    private static final int POOLED_REQUESTS = 1 << 15;
+
+    private final ClientConfig config;
+    private final IntFunction<@Nullable EventHandler> events;
+    private final GroupPumps pumps;
+    private final NanoClock clock;
+    private final RequestPool pool;
+    private final Thread thread;
+
+    /** Guarded by itself. */
+    private final Int2ObjectHashMap<BalsaClient> clients = new Int2ObjectHashMap<>();
+
+    /** Creates a client without a thread. The caller must call {@link GroupPumps#step} itself. */
+    GroupClient(
+            final ClientConfig config,
+            final IntFunction<@Nullable EventHandler> events,
+            final GroupPumps pumps,
+            final NanoClock clock) {
+        this.config = config;
+        this.events = events;
+        this.pumps = pumps;
+        this.clock = clock;
+        pool = new RequestPool(
+                LEAST_REQUEST_BYTES,
+                config.retainedBytes() / config.maxOutstanding(),
+                Math.max(POOLED_REQUESTS, 2 * config.maxOutstanding()));
+        thread = new Thread(pumps, "balsa-client");
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Creates a client with default settings. It connects at the first request.
+     *
+     * @param hosts client addresses of some hosts, {@code host:port,host:port}
+     */
+    public static GroupClient open(final String hosts) {
+        return open(ClientConfig.of(hosts));
+    }
+
+    /** Creates a client, which connects at the first request. The limits and the event handler in the settings apply to each group. */
+    public static GroupClient open(final ClientConfig config) {
+        return open(config, groupId -> config.eventHandler());
+    }
+
+    /**
+     * Like {@link #open(ClientConfig)}, with a separate receiver for the events of each group.
+     *
+     * @param events returns the receiver for a group, or null for no events; called when {@link #group} creates the client of that group
+     */
+    public static GroupClient open(final ClientConfig config, final IntFunction<@Nullable EventHandler> events) {
+        final NanoClock clock = SystemNanoClock.INSTANCE;
+        final GroupPumps pumps = new GroupPumps(config, clock, config.sockets());
+        try {
+            final GroupClient client = new GroupClient(config, events, pumps, clock);
+            client.thread.start();
+            return client;
+        } catch (final OutOfMemoryError e) {
+            pumps.close();
+            pumps.run();
+            throw e;
+        }
+    }
+
+    /**
+     * Returns the client of a group, at once. Later calls return the same object and allocate nothing, until that object is closed. Closing it
+     * ends the session with this group only, and releases its memory.
+     *
+     * <p>If no host has the group, its requests fail with an {@link UnknownGroupException}. While a host is unreachable, the group may be
+     * there. The requests then time out with a {@link NoLeaderException} that lists the answer of each host.
+     *
+     * @param groupId at least 0
+     */
+    public BalsaClient group(final int groupId) {
+        synchronized (clients) {
+            final BalsaClient known = clients.get(groupId);
+            return known == null || known.isClosed() ? add(ClientConfig.checkedGroupId(groupId)) : known;
+        }
+    }
+
+    private BalsaClient add(final int groupId) {
+        final ClientConfig settings = new ClientConfig(config, groupId, events.apply(groupId));
+        final RequestPump pump = pumps.add(settings);
+        final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread);
+        clients.put(groupId, client);
+        final CompletableFuture<Void> unused = pump.ended().thenRun(() -> {
+            synchronized (clients) {
+                clients.remove(groupId, client);
+            }
+        });
+        return client;
+    }
+
+    /** Closes the clients of all groups, as {@link BalsaClient#close} does, and then the connections. */
+    @Override
+    public void close() {
+        pumps.close();
+        BalsaClient.join(thread);
+    }
+}

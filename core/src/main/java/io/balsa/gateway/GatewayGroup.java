@@ -1,0 +1,122 @@
+package io.balsa.gateway;
+
+import io.balsa.client.IngressRing;
+import io.balsa.client.ServedGroup;
+import io.balsa.client.SessionGuard;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the gateway knows about a group: its leader, its channels, and which channel serves each session.
+ *
+ * <p>A channel may send commands only if this node has been the leader without interruption since the handshake. This rule keeps the
+ * commands of a session in order. Without the rule, a node could reject one command after it has lost its leadership, become leader again,
+ * and then accept a later command of the same channel.
+ *
+ * <p>Threading: the gateway's thread.
+ */
+final class GatewayGroup {
+    private final List<GatewayChannel> channels = new ArrayList<>(0);
+    private @Nullable Long2ObjectHashMap<GatewayChannel> channelBySession;
+    private ServedGroup served;
+    private int leaderId;
+    private boolean isLeader;
+    private long leadershipVersion;
+
+    GatewayGroup(final ServedGroup served) {
+        this.served = served;
+    }
+
+    ServedGroup served() {
+        return served;
+    }
+
+    IngressRing ingress() {
+        return served.ingress();
+    }
+
+    void guardSessions(final SessionGuard guard) {
+        served = new ServedGroup(served.groupId(), served.ingress(), served.status(), guard, served.isMember());
+    }
+
+    void onLeaderChanged(final int newLeaderId, final boolean isSelf) {
+        leaderId = newLeaderId;
+        isLeader = isSelf;
+        leadershipVersion++;
+    }
+
+    /** Returns the id of the leader, 0 if unknown. */
+    int leaderId() {
+        return leaderId;
+    }
+
+    /** Returns whether this node is the leader and has been since the handshake of the channel. */
+    boolean leads(final GatewayChannel channel) {
+        return isLeader && channel.leadershipVersion == leadershipVersion;
+    }
+
+    void add(final GatewayChannel channel) {
+        channel.group = this;
+        channel.leadershipVersion = leadershipVersion;
+        channel.indexInGroup = channels.size();
+        channels.add(channel);
+    }
+
+    void remove(final GatewayChannel channel) {
+        detach(channel);
+        channel.group = null;
+        final GatewayChannel last = channels.remove(channels.size() - 1);
+        if (last != channel) {
+            last.indexInGroup = channel.indexInGroup;
+            channels.set(last.indexInGroup, last);
+        }
+    }
+
+    /** Returns a copy, because a failed write to one channel closes others. */
+    List<GatewayChannel> channels() {
+        return List.copyOf(channels);
+    }
+
+    /**
+     * Routes the replies of a session to a channel that has sent one of its commands, unless a newer channel has done so, too.
+     *
+     * <p>The client no longer uses the older of two channels, perhaps because this node did not read from it for a while. It sends all
+     * unanswered commands again on the newer one. The commands left on the older channel would only be applied as duplicates, or too late.
+     *
+     * @return the older channel, which the caller must end; null if no other channel served the session
+     */
+    @Nullable
+    GatewayChannel attach(final GatewayChannel channel, final long sessionId) {
+        if (channel.sessionId == sessionId) {
+            return null;
+        }
+        final GatewayChannel current = find(sessionId);
+        if (current != null) {
+            if (current.id() > channel.id()) {
+                return channel;
+            }
+            detach(current);
+        }
+        detach(channel);
+        if (channelBySession == null) {
+            channelBySession = new Long2ObjectHashMap<>();
+        }
+        channel.sessionId = sessionId;
+        channelBySession.put(sessionId, channel);
+        return current;
+    }
+
+    @Nullable
+    GatewayChannel find(final long sessionId) {
+        return channelBySession == null ? null : channelBySession.get(sessionId);
+    }
+
+    private void detach(final GatewayChannel channel) {
+        if (channelBySession != null) {
+            channelBySession.remove(channel.sessionId);
+            channel.sessionId = GatewayChannel.NO_SESSION;
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.balsa.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import io.balsa.testing.Thorough;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GroupClientTest {
+    private final FakeHosts hosts = new FakeHosts();
+    private final Random random = new Random(1);
+    private int answers;
+
+    @AfterEach
+    void close() {
+        hosts.close();
+    }
+
+    @Test
+    void shouldServeAllGroupsOverOneConnectionPerHost() {
+        useGroups(200);
+
+        for (int id = 1; id <= 3; id++) {
+            assertThat(hosts.host(id).gateway.counters().connections()).isOne();
+        }
+    }
+
+    @Test
+    void shouldFollowAnIdleGroupToHostsThatDidNotExist() {
+        final FakeHosts.Group group = hosts.place(7, 1, 1, 2);
+        hosts.await(commands(7, 1, 10));
+        hosts.start(4);
+        hosts.start(5);
+        hosts.place(7, 5, 4, 5);
+
+        hosts.await(commands(7, 1, 10));
+
+        assertThat(group.lastSequence).as("commands of the same session").isEqualTo(2);
+    }
+
+    @Test
+    void shouldRefuseAnUnknownGroupUntilItExists() {
+        final BalsaClient group = hosts.client.group(9);
+        for (final CompletableFuture<byte[]> answer : List.of(
+                group.commandAsync(new byte[1]),
+                group.queryAsync(new byte[1]),
+                group.queryAsync(new byte[1], ReadMode.LOCAL))) {
+            assertThatThrownBy(() -> hosts.await(answer))
+                    .hasCauseInstanceOf(UnknownGroupException.class)
+                    .hasMessageContaining("groupId=9");
+        }
+
+        hosts.place(9, 3, 3);
+
+        hosts.await(commands(9, 1, 10));
+    }
+
+    @Test
+    void shouldNotRefuseAGroupThatWasCreatedDuringTheSearch() {
+        for (int steps = 0; steps < 20; steps++) {
+            final CompletableFuture<Void> unused = commands(steps, 1, 10);
+            IntStream.range(0, steps).forEach(step -> hosts.step());
+            hosts.place(steps, 1, 1);
+
+            hosts.await(commands(steps, 1, 10));
+        }
+    }
+
+    @Test
+    void shouldNotCallAGroupUnknownWhileAHostIsDown() {
+        hosts.kill(3);
+        final CompletableFuture<Void> answer = commands(9, 1, 10);
+
+        hosts.runFor(Duration.ofSeconds(11));
+
+        assertThatThrownBy(() -> answer.getNow(null))
+                .hasCauseInstanceOf(NoLeaderException.class)
+                .hasMessageContainingAll("groupId=9", "has no replica");
+    }
+
+    @Test
+    void shouldServeOtherGroupsWhileSomeAreStuck() {
+        hosts.place(1, 0, 1, 2, 3);
+        final FakeHosts.Group undecided = hosts.place(2, 1, 1);
+        undecided.decision = SessionGuard.Decision.LATER;
+        hosts.place(3, 1, 1);
+        final List<CompletableFuture<Void>> stuck = List.of(commands(1, 1000, 100), commands(2, 1000, 4000));
+        hosts.runFor(Duration.ofSeconds(1));
+
+        hosts.await(commands(3, 100, 100));
+
+        assertThat(stuck).noneMatch(CompletableFuture::isDone);
+        hosts.place(1, 2, 1, 2, 3);
+        undecided.decision = SessionGuard.Decision.YES;
+        stuck.forEach(hosts::await);
+    }
+
+    @Test
+    void shouldSendLessWhenTheHostShedsTheChannel() {
+        final FakeHosts.Group group = hosts.place(1, 1, 1);
+        group.room = 20;
+
+        hosts.await(commands(1, 1000, 10));
+
+        assertThat(group.lastSequence).isEqualTo(1000);
+    }
+
+    @Test
+    void shouldCloseOnlyTheSessionOfOneGroup() {
+        useGroups(2);
+        final BalsaClient closed = hosts.client.group(0);
+
+        closed.close();
+        hosts.await(commands(1, 1, 10));
+
+        assertThat(hosts.place(0, 1, 1, 2, 3).lastSequence).isZero();
+        assertThat(closed.commandAsync(new byte[1])).isCompletedExceptionally();
+        hosts.await(commands(0, 1, 10));
+    }
+
+    @Test
+    void shouldFailWaitingAndLaterRequestsWhenClosed() {
+        final CompletableFuture<Void> waiting = commands(1, 3, 10);
+
+        hosts.close();
+
+        assertThat(waiting).isCompletedExceptionally();
+        assertThat(commands(2, 1, 10)).isCompletedExceptionally();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2})
+    void shouldKeepOrderAndContentWhileGroupsMoveAndHostsRestart(final int seed) {
+        random.setSeed(seed);
+        useGroups(8);
+        final List<CompletableFuture<Void>> results = new ArrayList<>();
+        for (int round = 0; round < 300; round++) {
+            results.add(commands(random.nextInt(8), random.nextInt(30), 1 << random.nextInt(13)));
+            final int host = 1 + random.nextInt(3);
+            if (random.nextInt(40) == 0) {
+                hosts.kill(host);
+                hosts.start(host);
+            } else if (random.nextInt(4) == 0) {
+                hosts.place(random.nextInt(8), host, host, 1);
+            }
+            hosts.runFor(Duration.ofMillis(round == 150 ? 7000 : 1));
+        }
+
+        results.forEach(hosts::await);
+    }
+
+    @Test
+    @Thorough
+    void shouldNeedLittleMemoryAndAllocateNothingPerCommand() {
+        final int groups = 10_000;
+        final long emptyBytes = usedHeapBytes();
+        useGroups(groups);
+        final long groupBytes = (usedHeapBytes() - emptyBytes) / groups;
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final UnsafeBuffer command = new UnsafeBuffer(new byte[256]);
+        final ReplyHandler handler = new ReplyHandler() {
+            @Override
+            public void onCommandReply(
+                    final long id,
+                    final ResponseStatus status,
+                    final DirectBuffer buffer,
+                    final int offset,
+                    final int length) {
+                answers++;
+            }
+
+            @Override
+            public void onQueryReply(
+                    final long id,
+                    final ResponseStatus status,
+                    final DirectBuffer buffer,
+                    final int offset,
+                    final int length) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        long allocatedBytes = 0;
+        for (int round = 1; round <= 4; round++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            for (int id = 0; id < groups; id++) {
+                hosts.client.group(id).offerCommand(command, 0, 256, id, handler);
+            }
+            while (answers < round * groups) {
+                hosts.step();
+            }
+            allocatedBytes = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+
+        assertThat(groupBytes)
+                .as("bytes in the client, three gateways and the fakes")
+                .isLessThan(8192);
+        assertThat(allocatedBytes / groups).isZero();
+    }
+
+    private static long usedHeapBytes() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    private void useGroups(final int count) {
+        IntStream.range(0, count).forEach(id -> hosts.place(id, 1 + id % 3, 1, 2, 3));
+        IntStream.range(0, count).mapToObj(id -> commands(id, 1, 256)).toList().forEach(hosts::await);
+    }
+
+    /** Sends random commands. The future fails unless each one is echoed. */
+    private CompletableFuture<Void> commands(final int groupId, final int count, final int mostBytes) {
+        final CompletableFuture<?>[] results = new CompletableFuture<?>[count];
+        for (int i = 0; i < count; i++) {
+            final byte[] command = new byte[random.nextInt(mostBytes + 1)];
+            random.nextBytes(command);
+            results[i] = hosts.client.group(groupId).commandAsync(command).thenAccept(echo -> assertThat(echo)
+                    .isEqualTo(command));
+        }
+        return CompletableFuture.allOf(results);
+    }
+}
