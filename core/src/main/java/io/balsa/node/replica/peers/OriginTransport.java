@@ -44,7 +44,7 @@ final class OriginTransport implements Transport {
         this.peers = peers;
         this.groupId = groupId;
         this.codecs = codecs;
-        sender = codecs.sender;
+        sender = codecs.originSender;
     }
 
     @Override

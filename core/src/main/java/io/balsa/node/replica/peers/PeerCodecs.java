@@ -56,6 +56,10 @@ import io.balsa.log.LogRange;
  */
 public final class PeerCodecs {
     final MessageSender sender = new MessageSender();
+
+    /** An origin may have to go ahead of a message that is already in {@link #sender}. */
+    final MessageSender originSender = new MessageSender();
+
     final LogRange sentRange = new LogRange();
     final WitnessEntries sentToWitness = new WitnessEntries();
     final VoteRequestEncoder voteRequestOut = new VoteRequestEncoder();
