@@ -230,6 +230,17 @@
         <field name="receiverToken" id="4" type="int64" description="The last senderToken that this replica has received, 0 for none"/>
     </sbe:message>
 
+    <sbe:message name="Rest" id="30" sinceVersion="8" blockLength="24"
+                 description="Last heartbeat of an idle leader: the follower starts no election while the leader's HostBeats arrive">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
+        <field name="index" id="3" type="int64" description="Last index of the leader's log, which is committed"/>
+    </sbe:message>
+
+    <sbe:message name="Wake" id="31" sinceVersion="8" blockLength="8" description="Rejects or withdraws a Rest">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+    </sbe:message>
+
     <!-- Reads on followers -->
     <sbe:message name="ReadRequest" id="17" sinceVersion="2" blockLength="24"
                  description="Asks the leader to confirm reads of the follower (thesis, 6.4)">

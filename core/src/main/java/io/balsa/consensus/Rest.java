@@ -55,6 +55,9 @@ public final class Rest {
     private final ReadIndexQueue reads;
 
     private @Nullable Partner first;
+    /** False until the first drain, which is the only way out of a rest if the leader is gone. */
+    private boolean isDrained;
+
     private boolean isResting;
     private boolean isLeaseUsed;
 
@@ -88,7 +91,8 @@ public final class Rest {
     /** Handles {@link Output#sendRest}. It also counts as a heartbeat. */
     public void onRest(final int from, final long leaderTerm, final long index) {
         raft.onHeartbeat(from, leaderTerm, index, 0);
-        final boolean agrees = state.term() == leaderTerm
+        final boolean agrees = isDrained
+                && state.term() == leaderTerm
                 && state.leaderId() == from
                 && state.commitIndex() == index
                 && canFollowerRest();
@@ -118,6 +122,7 @@ public final class Rest {
      * @param mayBegin false if the owner still needs the heartbeats of this leader
      */
     public boolean drain(final Output output, final long presentMask, final boolean mayBegin) {
+        isDrained = true;
         final boolean leads = roles.isLeader();
         boolean told = false;
         if (leads && !isResting && roles.leader().isHeartbeatDue()) {

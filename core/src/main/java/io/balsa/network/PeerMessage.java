@@ -12,7 +12,9 @@ import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
+import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -94,7 +96,10 @@ public final class PeerMessage {
             case AnnouncementDecoder.TEMPLATE_ID -> Feature.ANNOUNCEMENTS.sinceVersion();
             case ExceptionCountDecoder.TEMPLATE_ID -> Feature.EXCEPTION_COUNTS.sinceVersion();
             case LaggingDecoder.TEMPLATE_ID -> Feature.LAG_REPORTS.sinceVersion();
-            case HostBeatDecoder.TEMPLATE_ID, LinkDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
+            case HostBeatDecoder.TEMPLATE_ID,
+                    LinkDecoder.TEMPLATE_ID,
+                    RestDecoder.TEMPLATE_ID,
+                    WakeDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,8 @@ final class HostRest {
     HostRest(final NodeConfig config, final long nowNs, final Replicas replicas, final ParkUntil... threads) {
         this.replicas = replicas;
         this.threads = threads;
-        mostTicks = LONGEST_SLEEP_NS / LeadershipNotice.tickNs(config);
+        mostTicks = Math.min(
+                LONGEST_SLEEP_NS / LeadershipNotice.tickNs(config), config.get(NodeSetting.ELECTION_TICKS) / 4);
         cycleAfterNs = PartSettings.electionTimeoutNs(config);
         workedAtNs = nowNs;
     }

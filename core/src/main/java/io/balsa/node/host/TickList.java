@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.node.replica.leadership.LeadershipNotice;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -17,8 +18,6 @@ final class TickList {
     static final long NEVER = Long.MAX_VALUE;
     /** Up to this number of awake replicas, each tick visits all of them. */
     private static final int LEAST_VISITS = 128;
-    /** A leader sends heartbeats only when it is visited. With this many visits, one heartbeat may be lost without an election. */
-    private static final int VISITS_PER_ELECTION_TIMEOUT = 3;
 
     private final ArrayDeque<Slot> awake = new ArrayDeque<>();
     private final PriorityQueue<Slot> alarms = new PriorityQueue<>(Comparator.comparingLong(slot -> slot.alarmTick));
@@ -32,7 +31,7 @@ final class TickList {
     private int visitsLeft;
 
     TickList(final int electionTicks) {
-        longestGapTicks = Math.max(1, electionTicks / VISITS_PER_ELECTION_TIMEOUT);
+        longestGapTicks = LeadershipNotice.longestGapTicks(electionTicks);
     }
 
     void onInput(final Slot slot) {

@@ -91,6 +91,14 @@ final class AvailabilityCheck {
         return raft.isLeader() && (requests.isDiskFull() || stuckCommits.isStuck());
     }
 
+    /** Returns whether a request or a hand-over is waiting for ticks. */
+    boolean needsTicks() {
+        return gracefulStop.isAsked()
+                || adminRequests.isUnderWay()
+                || preferredLeader.isWaiting(handOver)
+                || rejectsWrites();
+    }
+
     void tick() {
         laterMembers.tick();
         if (gracefulStop.isAsked()) {

@@ -1,7 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.consensus.RaftOutput;
+import io.balsa.consensus.Rest;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
 import io.balsa.network.Transport;
@@ -18,7 +18,7 @@ import io.balsa.node.status.StageRecorder;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class OutputRouter extends PeerPublisher implements RaftOutput {
+final class OutputRouter extends PeerPublisher implements Rest.Output {
     private final RaftStorage storage;
     private final ApplyAgent apply;
     private final WaitingReads reads;

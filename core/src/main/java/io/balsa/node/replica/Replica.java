@@ -15,6 +15,7 @@ import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.ClientRequests;
@@ -93,8 +94,7 @@ public final class Replica {
         final WaitingReads reads = new WaitingReads(
                 parts.reads(), parts.snapshots().requests(), new StateProof(host.clock(), raft, peers, apply));
         requests = new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock);
-        leadership = new LeadershipNotice(config, raft, apply, features);
-        rest = new ReplicaRest(parts, leadership, clock);
+        leadership = new LeadershipNotice(config, raft, apply, features, host.hasGroups());
         originSearch = new OriginSearch(
                 nodeId, raft, log, parts.origin(), parts.peerOrigins(), PartSettings.uses(config, Feature.LOG_ORIGINS));
 
@@ -116,6 +116,8 @@ public final class Replica {
                         parts.peerOrigins(),
                         parts::onMembership);
         availability = new AvailabilityCheck(parts, host, requests, reads);
+        rest = new ReplicaRest(
+                parts, leadership, clock, availability, host.clock().nanoTime());
     }
 
     /** Returns whether another thread has work for this replica. */
@@ -186,11 +188,22 @@ public final class Replica {
         availability.tick();
         parts.status()
                 .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
-        parts.reports().tick();
+        tickReports(nowNs);
         originSearch.tick();
         tickState();
         parts.snapshots().tick();
         apply.tick();
+    }
+
+    private void tickReports(final long nowNs) {
+        final ReplicaLinks links = parts.links();
+        if (links == null) {
+            parts.reports().tick(1, 0);
+        } else {
+            parts.reports().tick(rest.onTick(nowNs), links.router().reportTicks());
+            // The shared log takes these writes without waiting for the disk.
+            parts.peerIndexes().doWork();
+        }
     }
 
     private void tickState() {
@@ -208,12 +221,18 @@ public final class Replica {
     public int drain(final long nowNs) {
         leadership.update(nowNs);
         spares.beforeDrain(nowNs);
-        final boolean hasOutput = raft.drain(output);
-        if (parts.links() != null) {
-            // Sends a changed origin. The loop does this only for a sole replica.
-            peers.doWork(nowNs);
-        }
+        final ReplicaLinks links = parts.links();
+        final boolean hasOutput = links == null ? raft.drain(output) : drainOrRest(links, nowNs);
         return (hasOutput ? 1 : 0) + spares.afterDrain();
+    }
+
+    private boolean drainOrRest(final ReplicaLinks links, final long nowNs) {
+        // The last tick may be long ago. A read round that began then would renew no lease.
+        raft.onClock(nowNs);
+        final boolean hasOutput = raft.rest().drain(output, links.presentMask(raft.membership()), links.areAllHosts());
+        // Sends a changed origin. The loop does this only for a sole replica.
+        peers.doWork(nowNs);
+        return hasOutput;
     }
 
     /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */

@@ -15,6 +15,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.NanoClock;
@@ -71,6 +72,11 @@ public final class PublishedStatus {
         return stateAge.ns(clock.nanoTime());
     }
 
+    /** See {@link StateAge#rest}. */
+    public void rest(final @Nullable AtomicLong watchedAtNs) {
+        stateAge.rest(watchedAtNs);
+    }
+
     public boolean rejectsWrites() {
         return rejectsWrites;
     }
@@ -108,6 +114,7 @@ public final class PublishedStatus {
 
     /** Records that the node has stopped. It is not the leader any more, and does not learn who the next leader is. */
     public void onStopped() {
+        stateAge.rest(null);
         set(Figure.ROLE, Role.FOLLOWER.ordinal());
         set(Figure.LEADER_ID, 0);
     }

@@ -1,6 +1,7 @@
 package io.balsa.node.status;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how old the state of this node is.
@@ -29,6 +30,9 @@ public final class StateAge {
     private long tickAtNs;
     private int doubtfulTicks;
     private volatile boolean wasEverCurrent;
+    /** While the replica rests without ticks: the last time at which its loop would have noticed a missing leader. */
+    private volatile @Nullable AtomicLong restingAtNs;
+
     private long notedIndex = NONE;
     private long notedAtNs;
 
@@ -56,7 +60,19 @@ public final class StateAge {
 
     /** Returns the age of the state in nanoseconds. The result is at most the time since the node started. */
     long ns(final long nowNs) {
-        return Math.max(0, nowNs - currentAtNs.getAcquire());
+        final AtomicLong resting = restingAtNs;
+        return Math.max(0, nowNs - (resting == null ? currentAtNs : resting).getAcquire());
+    }
+
+    /** Begins a rest, or ends it with null. */
+    void rest(final @Nullable AtomicLong watchedAtNs) {
+        final AtomicLong before = restingAtNs;
+        if (before != watchedAtNs) {
+            if (before != null) {
+                currentAtNs.setRelease(Math.max(currentAtNs.getPlain(), before.getPlain()));
+            }
+            restingAtNs = watchedAtNs;
+        }
     }
 
     /** Returns whether the node has caught up at least once since its start, and its state is not older than a limit. */

@@ -38,15 +38,22 @@ public final class LeadershipNotice {
     private final Raft raft;
     private final ApplyAgent apply;
     private final Features features;
-    private final long tickNs;
+    /** Longest time between two calls of {@link #update}. */
+    private final long gapNs;
+
     private final List<Told> listeners = new CopyOnWriteArrayList<>();
 
-    public LeadershipNotice(final NodeConfig config, final Raft raft, final ApplyAgent apply, final Features features) {
+    public LeadershipNotice(
+            final NodeConfig config,
+            final Raft raft,
+            final ApplyAgent apply,
+            final Features features,
+            final boolean hasGroups) {
         this.config = config;
         this.raft = raft;
         this.apply = apply;
         this.features = features;
-        tickNs = tickNs(config);
+        gapNs = tickNs(config) * (hasGroups ? longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1);
         raft.wantLease(false);
     }
 
@@ -56,6 +63,14 @@ public final class LeadershipNotice {
      */
     public static long leaseNs(final NodeConfig config) {
         return RaftConfig.safeLeaseNs(config.get(NodeSetting.ELECTION_TICKS), tickNs(config));
+    }
+
+    /**
+     * Returns the most ticks between two turns of an awake replica on a busy host. A lease must outlast the wait for a heartbeat, the
+     * answers, and the wait for the next turn.
+     */
+    public static int longestGapTicks(final int electionTicks) {
+        return Math.max(1, electionTicks / 3);
     }
 
     /** Returns the length of a tick in nanoseconds. */
@@ -69,7 +84,7 @@ public final class LeadershipNotice {
      * @throws IllegalStateException if the lease would be too short with the settings of this node
      */
     public void add(final LeadershipListener listener) {
-        if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS) * tickNs) {
+        if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS - 1) * tickNs(config) + gapNs) {
             throw new IllegalStateException(
                     "with these settings, the lease of a leader is too short for a leadership listener: election.ticks="
                             + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="
@@ -85,7 +100,7 @@ public final class LeadershipNotice {
         if (listeners.isEmpty()) {
             return;
         }
-        final boolean isLeading = raft.tryLease(nowNs + tickNs) && apply.appliedTerm() == raft.term();
+        final boolean isLeading = raft.tryLease(nowNs + gapNs) && apply.appliedTerm() == raft.term();
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
             // After a failed leadership transfer, this leader cannot get a lease for the rest of its term. So step
@@ -102,7 +117,7 @@ public final class LeadershipNotice {
                 return false;
             }
         }
-        return listeners.isEmpty() || !raft.isLeader() || raft.status().holdsLease(timeNs + tickNs);
+        return listeners.isEmpty() || !raft.isLeader() || raft.status().holdsLease(timeNs + gapNs);
     }
 
     /** Notifies the listeners that the node stops. */

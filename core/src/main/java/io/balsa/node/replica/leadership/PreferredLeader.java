@@ -78,6 +78,16 @@ public final class PreferredLeader {
         lastCommitIndex = raft.commitIndex();
     }
 
+    /** Returns whether this leader counts the ticks until a transfer. */
+    public boolean isWaiting(final HandOver handOver) {
+        for (final Successor successor : successors) {
+            if (handOver.raft().isLeader() && handOver.canLead(successor.nodeId) && isFit.test(successor.nodeId)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether this node has been leader long enough to have an answer from each running follower. */
     private boolean knowsFollowers() {
         return ownTicks > electionTicks;

@@ -226,4 +226,9 @@ public final class AdminRequests {
             request.fail().accept(ChangeFailures.stopped(nodeId));
         }
     }
+
+    /** Returns whether any request has not ended yet. */
+    public boolean isUnderWay() {
+        return isPending() || !transfers.isEmpty() || memberships.isUnderWay();
+    }
 }

@@ -401,4 +401,8 @@ public final class MembershipRequests {
         done.completeExceptionally(ChangeFailures.unknown(CHANGE, nodeId, why));
         return true;
     }
+
+    boolean isUnderWay() {
+        return !changes.isEmpty() || !admissions.isEmpty() || (confirmationOwed && raft.isLeader());
+    }
 }

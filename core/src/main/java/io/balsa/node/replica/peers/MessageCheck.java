@@ -16,6 +16,7 @@ import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
+import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
 import io.balsa.codec.sbe.peer.SnapshotGoneDecoder;
 import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
@@ -26,6 +27,7 @@ import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
+import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.network.Feature;
 import io.balsa.network.NetworkCounter;
@@ -128,6 +130,8 @@ final class MessageCheck {
             case SnapshotEndedDecoder.TEMPLATE_ID -> SnapshotEndedDecoder.BLOCK_LENGTH;
             case HostBeatDecoder.TEMPLATE_ID -> HostBeatDecoder.BLOCK_LENGTH;
             case LinkDecoder.TEMPLATE_ID -> LinkDecoder.BLOCK_LENGTH;
+            case RestDecoder.TEMPLATE_ID -> RestDecoder.BLOCK_LENGTH;
+            case WakeDecoder.TEMPLATE_ID -> WakeDecoder.BLOCK_LENGTH;
             default -> UNKNOWN_TEMPLATE;
         };
     }

@@ -24,6 +24,8 @@ import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestEncoder;
+import io.balsa.codec.sbe.peer.RestDecoder;
+import io.balsa.codec.sbe.peer.RestEncoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedEncoder;
 import io.balsa.codec.sbe.peer.SnapshotGoneDecoder;
@@ -85,6 +87,7 @@ public final class PeerCodecs {
     final AnnouncementEncoder announcementOut = new AnnouncementEncoder();
     final HostBeatEncoder hostBeatOut = new HostBeatEncoder();
     final LinkEncoder linkOut = new LinkEncoder();
+    final RestEncoder restOut = new RestEncoder();
 
     final MessageCheck check = new MessageCheck();
     final AppendEntries entries = new AppendEntries();
@@ -113,4 +116,5 @@ public final class PeerCodecs {
     final AppendRequestDecoder appendRequestIn = new AppendRequestDecoder();
     final HostBeatDecoder hostBeatIn = new HostBeatDecoder();
     final LinkDecoder linkIn = new LinkDecoder();
+    final RestDecoder restIn = new RestDecoder();
 }

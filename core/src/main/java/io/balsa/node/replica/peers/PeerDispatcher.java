@@ -15,6 +15,7 @@ import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
+import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
 import io.balsa.codec.sbe.peer.SnapshotGoneDecoder;
 import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
@@ -27,6 +28,7 @@ import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
+import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
@@ -225,6 +227,11 @@ public final class PeerDispatcher implements FrameHandler {
                 indexReports.onLagging(from);
                 yield null;
             }
+            case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);
+            case WakeDecoder.TEMPLATE_ID -> {
+                raft.rest().onWake(from);
+                yield null;
+            }
             case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
             case ExceptionCountDecoder.TEMPLATE_ID -> onExceptionCount(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
@@ -264,6 +271,17 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         raft.onHeartbeat(from, term, commitIndex, readRound);
+        return null;
+    }
+
+    private @Nullable String onRest(final int from, final DirectBuffer buffer, final int block) {
+        final RestDecoder message = codecs.restIn.wrap(buffer, block, RestDecoder.BLOCK_LENGTH, 0);
+        final long term = message.term();
+        final long index = message.index();
+        if (PeerMessage.isOutOfRange(term, index, 0)) {
+            return "number out of range";
+        }
+        raft.rest().onRest(from, term, index);
         return null;
     }
 

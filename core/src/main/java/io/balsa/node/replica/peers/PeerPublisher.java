@@ -9,11 +9,13 @@ import io.balsa.codec.sbe.peer.IndexReportEncoder;
 import io.balsa.codec.sbe.peer.LaggingEncoder;
 import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestEncoder;
+import io.balsa.codec.sbe.peer.RestEncoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestEncoder;
 import io.balsa.codec.sbe.peer.StateHashEncoder;
 import io.balsa.codec.sbe.peer.TimeoutNowEncoder;
 import io.balsa.codec.sbe.peer.VoteReplyEncoder;
 import io.balsa.codec.sbe.peer.VoteRequestEncoder;
+import io.balsa.codec.sbe.peer.WakeEncoder;
 import io.balsa.codec.sbe.peer.ZoneEncoder;
 import io.balsa.consensus.Taken;
 import io.balsa.log.LogRange;
@@ -222,6 +224,23 @@ public class PeerPublisher {
                 .term(term)
                 .commitIndex(commitIndex)
                 .readRound(readRound);
+        return sender.send(transport, peerId);
+    }
+
+    /** See {@link io.balsa.consensus.Rest.Output#sendRest}. */
+    public boolean sendRest(final int peerId, final long term, final long index) {
+        codecs.restOut
+                .wrap(
+                        sender.begin(groupId, RestEncoder.TEMPLATE_ID, RestEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .term(term)
+                .index(index);
+        return sender.send(transport, peerId);
+    }
+
+    /** See {@link io.balsa.consensus.Rest.Output#sendWake}. */
+    public boolean sendWake(final int peerId) {
+        sender.begin(groupId, WakeEncoder.TEMPLATE_ID, WakeEncoder.BLOCK_LENGTH);
         return sender.send(transport, peerId);
     }
 

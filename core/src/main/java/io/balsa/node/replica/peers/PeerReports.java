@@ -3,9 +3,11 @@ package io.balsa.node.replica.peers;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.log.SyncPolicy;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import org.agrona.collections.Int2ObjectHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,12 +70,13 @@ public final class PeerReports implements IndexReportHandler {
      */
     private final boolean promises;
 
-    /** All peers of {@link PeerIndexes}, by id. */
-    private final Int2ObjectHashMap<Peer> byId = new Int2ObjectHashMap<>();
+    /** All peers of {@link PeerIndexes}. */
+    private final List<Peer> known = new ArrayList<>(2);
 
     private @Nullable PeerPublisher peers;
     private long ownIndex;
     private long ticks;
+    private long dueTick;
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
@@ -89,9 +92,10 @@ public final class PeerReports implements IndexReportHandler {
         this.zones = zones;
         ownCommandVersion = commandVersion;
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
+        dueTick = ticksBetween;
         promises = config.syncPolicy() != SyncPolicy.NEVER;
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
-            byId.put(held.nodeId(), new Peer(held, false));
+            known.add(new Peer(held, false));
         }
     }
 
@@ -101,12 +105,21 @@ public final class PeerReports implements IndexReportHandler {
         newPeers.withholdPayloadsFrom(this::isWitness);
     }
 
-    public void tick() {
+    /**
+     * Sends the reports that are due.
+     *
+     * @param leastTicks ticks until the next report, if that is more than an election timeout
+     */
+    public void tick(final long elapsedTicks, final int leastTicks) {
         ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
-        ticks++;
-        final boolean isDue = ticks % ticksBetween == 0;
+        ticks += elapsedTicks;
+        final boolean isDue = ticks >= dueTick;
+        if (isDue) {
+            // The first index matters most: it shows a replica with an emptied disk that it had data.
+            dueTick = ticks + Math.max(ticksBetween, ownIndex == 0 ? 0 : leastTicks);
+        }
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
-            final Peer peer = byId.get(held.nodeId());
+            final Peer peer = find(held.nodeId());
             if (peer == null || !peer.hasConnected) {
                 continue;
             }
@@ -121,12 +134,34 @@ public final class PeerReports implements IndexReportHandler {
         }
     }
 
+    /** Returns the ticks until a connected peer must get a report, {@link Long#MAX_VALUE} if none is open. */
+    public long quietTicks() {
+        long quiet = Long.MAX_VALUE;
+        for (int i = 0; i < known.size(); i++) {
+            final Peer peer = known.get(i);
+            if (peer.toldIndex < ownIndex && peers != null && peers.versionWith(peer.nodeId) != ProtocolVersions.NONE) {
+                quiet = Math.min(quiet, peer.toldIndex == UNTOLD ? 0 : dueTick - ticks);
+            }
+        }
+        return quiet;
+    }
+
+    private @Nullable Peer find(final int peerId) {
+        for (int i = 0; i < known.size(); i++) {
+            if (known.get(i).nodeId == peerId) {
+                return known.get(i);
+            }
+        }
+        return null;
+    }
+
     @Override
     public void onPeerConnected(final int peerId) {
-        final Peer before = byId.get(peerId);
+        final Peer before = find(peerId);
         final Peer peer = new Peer(before == null ? indexes.add(peerId) : before.held, true);
         peer.laggingUntilTick = before == null ? 0 : before.laggingUntilTick;
-        byId.put(peerId, peer);
+        known.remove(before);
+        known.add(peer);
         zones.set(peerId, 0);
         tell(peer);
     }
@@ -145,7 +180,7 @@ public final class PeerReports implements IndexReportHandler {
 
     /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
     int commandVersionOf(final int peerId) {
-        final Peer peer = byId.get(peerId);
+        final Peer peer = find(peerId);
         return peer == null ? UNHEARD : peer.commandVersion;
     }
 
@@ -170,13 +205,13 @@ public final class PeerReports implements IndexReportHandler {
 
     /** Returns whether a peer has reported within the longest election timeout that its state machine lags. */
     public boolean isLagging(final int peerId) {
-        final Peer peer = byId.get(peerId);
+        final Peer peer = find(peerId);
         return peer != null && ticks < peer.laggingUntilTick;
     }
 
     @Override
     public void onLagging(final int from) {
-        final Peer peer = byId.get(from);
+        final Peer peer = find(from);
         if (peer != null) {
             peer.laggingUntilTick = ticks + 2L * ticksBetween;
         }
@@ -190,7 +225,7 @@ public final class PeerReports implements IndexReportHandler {
     @Override
     public void onIndexReport(
             final int from, final long heldIndex, final long rememberedIndex, final int commandVersion) {
-        final Peer peer = byId.get(from);
+        final Peer peer = find(from);
         if (peer != null) {
             peer.commandVersion = commandVersion;
             peer.heardIndex = heldIndex;

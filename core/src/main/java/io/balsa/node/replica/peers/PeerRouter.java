@@ -5,6 +5,7 @@ import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.HostBeatEncoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
+import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +44,23 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** Waiting groups that get a turn in one cycle. Few enough that the first in line finds the queue still short. */
     private static final int TURNS_PER_CYCLE = 4;
 
+    /**
+     * Pre-vote requests of a loop per tick. Too many elections at once would delay each other beyond their timeouts, and start again. A
+     * late tick does not add up, so an overloaded loop starts fewer.
+     */
+    static final int PRE_VOTES_PER_TICK = 64;
+
+    /** Groups of a loop that repeat their reports per tick, on average. Each report is a write at its receiver. */
+    private static final int REPORTS_PER_TICK = 10;
+
     private static final int MAX_LOOPS = 1024;
 
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
     private final PeerCodecs codecs = new PeerCodecs();
+    private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
+    private final AtomicLong watchedAtNs = new AtomicLong();
     private final int loop;
     private final AnnouncementHandler addresses;
     private final NetworkCounters counters;
@@ -59,6 +72,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private long lastToken;
     private long tickAtNs;
     private long sinceBeatNs;
+    private int preVotesLeft;
 
     /**
      * Creates the router of a loop. Pass it to the transport as its handler, and then call {@link #connect}.
@@ -79,8 +93,8 @@ public final class PeerRouter implements FrameHandler, Transport {
         silenceNs = config.get(NodeSetting.ELECTION_TICKS) * tickNs;
     }
 
-    /** Returns the ticks between two beats. A loop must call {@link #doWork} at least that often. */
-    public static int beatTicks(final NodeConfig config) {
+    /** Returns the ticks between two beats. The sleep of an idle loop may delay a beat by another quarter of an election timeout. */
+    private static int beatTicks(final NodeConfig config) {
         return Math.max(
                 1, Math.min(config.getInt(NodeSetting.HEARTBEAT_TICKS), config.getInt(NodeSetting.ELECTION_TICKS) / 4));
     }
@@ -94,6 +108,16 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     public PeerCodecs codecs() {
         return codecs;
+    }
+
+    /** Returns the last time at which this loop has checked the beats of the other hosts. Any thread may read the value. */
+    public AtomicLong watchedAtNs() {
+        return watchedAtNs;
+    }
+
+    /** Returns the fewest ticks between two {@linkplain PeerReports reports} of one group. */
+    public int reportTicks() {
+        return replicas.size() / REPORTS_PER_TICK;
     }
 
     /** Adds a replica. Its handler gets no call before this method returns. Closing the result removes the replica. */
@@ -270,6 +294,8 @@ public final class PeerRouter implements FrameHandler, Transport {
     }
 
     private void tick(final long elapsedNs) {
+        watchedAtNs.setRelease(tickAtNs);
+        preVotesLeft = PRE_VOTES_PER_TICK;
         sinceBeatNs += elapsedNs;
         final boolean isBeatDue = sinceBeatNs >= beatNs;
         sinceBeatNs %= beatNs;
@@ -324,6 +350,12 @@ public final class PeerRouter implements FrameHandler, Transport {
             link.isTold = isSent;
         }
         return isSent;
+    }
+
+    /** Only the start of an election needs the budget. The core repeats a refused request in its next turn. */
+    boolean admitsVoteRequest(final DirectBuffer message, final int offset) {
+        voteRequest.wrap(message, offset + PeerMessage.BLOCK_OFFSET, VoteRequestDecoder.BLOCK_LENGTH, 0);
+        return !voteRequest.flags().preVote() || preVotesLeft-- > 0;
     }
 
     private int giveTurns(final PeerHost host) {

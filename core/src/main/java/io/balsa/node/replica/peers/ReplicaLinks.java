@@ -2,7 +2,9 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
+import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
@@ -92,6 +94,35 @@ public final class ReplicaLinks implements Transport {
         return null;
     }
 
+    /** Returns one bit for the slot of each member that is linked, and whose loop is heard. */
+    public long presentMask(final Membership members) {
+        long mask = 0;
+        for (int i = 0; i < links.size(); i++) {
+            final Link link = links.get(i);
+            final int slot = members.slotOf(link.host.id);
+            mask |= slot >= 0 && link.isOpen && (link.pulse == null || !link.pulse.isSilent()) ? 1L << slot : 0;
+        }
+        return mask;
+    }
+
+    /** Returns false if a peer is a {@code RaftNode}, which needs the heartbeats of the group. */
+    public boolean areAllHosts() {
+        for (int i = 0; i < links.size(); i++) {
+            if (links.get(i).pulse == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public boolean isAlone() {
+        return links.isEmpty();
+    }
+
+    public PeerRouter router() {
+        return router;
+    }
+
     /** Handles the {@code Link} message of a running replica. */
     void onLink(final PeerHost host, final PeerHost.@Nullable Pulse pulse, final long peerToken, final long seenToken) {
         Link link = find(host.id);
@@ -128,6 +159,7 @@ public final class ReplicaLinks implements Transport {
         final int bodyLength = body.remaining();
         if (link == null
                 || !isInOrder(link, templateId)
+                || (templateId == VoteRequestDecoder.TEMPLATE_ID && !router.admitsVoteRequest(message, offset))
                 || (bodyLength > 0 && !takeTurn(link, bodyLength))
                 || !router.offer(peerId, message, offset, length, body)) {
             return false;

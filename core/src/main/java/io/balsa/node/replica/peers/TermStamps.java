@@ -29,7 +29,7 @@ public final class TermStamps implements Stamps {
     private final RaftStatus status;
     private final LogStore log;
     private final char ownStamp;
-    private final LogRange range = new LogRange();
+
     private long reportedDamageIndex;
 
     /**
@@ -98,6 +98,7 @@ public final class TermStamps implements Stamps {
     @Override
     public int stampAt(final long index) {
         try {
+            final LogRange range = new LogRange();
             log.map(index, 1, 1, range);
             return TermStart.stampOf(range.buffer(), range.offset());
         } catch (final StorageException e) {

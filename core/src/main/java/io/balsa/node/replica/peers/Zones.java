@@ -7,6 +7,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.settings.PartSettings;
 import org.agrona.collections.Int2IntHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the zones of the members to the core. A zone is a data centre or a rack, see {@link NodeSetting#ZONE}.
@@ -20,7 +21,8 @@ import org.agrona.collections.Int2IntHashMap;
 public final class Zones {
     private final Raft raft;
     private final int ownZone;
-    private final Int2IntHashMap zoneById = new Int2IntHashMap(0);
+    /** Null while no zone is known. */
+    private @Nullable Int2IntHashMap zoneById;
 
     public Zones(final NodeConfig config, final Raft raft) {
         this.raft = raft;
@@ -42,6 +44,12 @@ public final class Zones {
 
     /** @param zone number of the zone, 0 for none */
     void set(final int nodeId, final int zone) {
+        if (zoneById == null) {
+            if (zone == 0) {
+                return;
+            }
+            zoneById = new Int2IntHashMap(0);
+        }
         if (zone == 0) {
             zoneById.remove(nodeId);
         } else {
@@ -54,7 +62,7 @@ public final class Zones {
     public void update() {
         final Membership membership = raft.membership();
         for (int slot = 0; slot < membership.memberCount(); slot++) {
-            final int zone = zoneById.get(membership.memberAt(slot));
+            final int zone = zoneById == null ? 0 : zoneById.get(membership.memberAt(slot));
             if (zone != raft.status().zoneAt(slot)) {
                 raft.zone(membership.memberAt(slot), zone);
             }
