@@ -69,6 +69,7 @@ public final class ApplyAgent implements Agent {
     private final SessionCalls sessionCalls;
     private final SessionEvents events;
     private final EventSender eventSender;
+    private final Splits splits;
 
     private final AtomicLong commitIndex = new AtomicLong();
     private final AtomicLong appliedIndex = new AtomicLong();
@@ -146,8 +147,9 @@ public final class ApplyAgent implements Agent {
         this.sessions = sessions;
         this.memberships = memberships;
         limit = new WorkLimit(memory.batchLimit);
-        reply = new PendingReply(egress, calls, memory.replies, gatewayId);
-        commandEntries = new CommandEntries(sessions, calls, version, clock, reply, maxResponseLength);
+        splits = new Splits(calls, sessions, clock);
+        reply = new PendingReply(egress, calls, splits, memory.replies, gatewayId);
+        commandEntries = new CommandEntries(sessions, calls, version, clock, reply, splits, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
         rights = new RightsGuard(stateMachine, sessions, version, this::appliedIndex);
         sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
@@ -187,7 +189,7 @@ public final class ApplyAgent implements Agent {
      */
     public void replay() {
         final DiskState state = Objects.requireNonNull(diskState);
-        state.replay(appliedIndex(), cursor, () -> {
+        state.replay(appliedIndex(), cursor, child -> splits.add(ChildGroup.decode(child)), () -> {
             do {
                 applyEntry();
             } while (isInEntry);
@@ -254,6 +256,7 @@ public final class ApplyAgent implements Agent {
         }
         queries.close();
         reply.clear();
+        splits.discard();
         return true;
     }
 
@@ -302,9 +305,9 @@ public final class ApplyAgent implements Agent {
         return isAtHand();
     }
 
-    /** Returns whether new commands must wait for the apply thread. */
+    /** Returns whether new commands must wait for the apply thread or for a split. */
     public boolean isBackPressured() {
-        return turns != null && (turns.isLent() || turns.isFarBehind());
+        return (turns != null && (turns.isLent() || turns.isFarBehind())) || splits.isUnderWay();
     }
 
     void requireNotLent() {
@@ -315,12 +318,13 @@ public final class ApplyAgent implements Agent {
 
     /** Returns whether {@link #doWork} would do anything, if it could read the entries up to an index. */
     boolean hasWork(final long readableIndex) {
-        if (failure != null || exceptions.isWaiting()) {
+        if (failure != null || isPaused()) {
             return failure != null;
         }
         final long index = appliedIndex.getPlain();
         return index < readableIndex
                 || !placed
+                || splits.isUnderWay()
                 || !reply.isSent()
                 || exceptions.isJustConfirmed()
                 || (!exceptions.isInDoubt() && (queries.hasWork(index) || eventSender.hasWork()));
@@ -403,6 +407,7 @@ public final class ApplyAgent implements Agent {
             final int length) {
         requireNotLent();
         return failure == null
+                && !splits.isUnderWay()
                 && queries.answer(appliedIndex.getPlain(), limit, connectionId, correlationId, buffer, offset, length);
     }
 
@@ -473,7 +478,7 @@ public final class ApplyAgent implements Agent {
                         (diskState == null ? head : head.withFiles())
                                 .with(sessions.maxResponseBytes(), version.inForce()),
                         clock.image(),
-                        SessionImage.of(sessions, events),
+                        SessionImage.of(sessions, events, splits.children()),
                         state);
     }
 
@@ -513,7 +518,7 @@ public final class ApplyAgent implements Agent {
                 version.restore(head.commandVersion());
                 sessionCalls.onRestored();
                 snapshot.skipFileList();
-                SessionImage.load(snapshot, sessions, events, clock);
+                splits.restore(SessionImage.load(snapshot, sessions, events, clock));
                 eventSender.onRestored();
                 sessions.limitResponses(head.maxResponseBytes());
                 loadState(snapshot);
@@ -636,13 +641,13 @@ public final class ApplyAgent implements Agent {
      */
     @Override
     public int doWork() {
-        if (awaitingRestore || (failure == null && exceptions.isWaiting())) {
+        if (awaitingRestore || (failure == null && isPaused())) {
             return 0;
         }
         if (failure != null) {
             throw failure;
         }
-        int flushed = 0;
+        int flushed = splits.isUnderWay() ? endSplit() : 0;
         if (!reply.isSent()) {
             if (!reply.flush()) {
                 return 0;
@@ -655,19 +660,37 @@ public final class ApplyAgent implements Agent {
         // After a confirmation, queries and snapshots get a turn before the next entry can put the state in doubt
         // again.
         final int applied = exceptions.takeConfirmation() ? 1 : applyCommitted();
-        if (diskState != null && !diskState.isWritten() && !isInEntry && !exceptions.isInDoubt()) {
+        final boolean isSettled = !exceptions.isInDoubt() && !splits.isUnderWay();
+        if (diskState != null && !diskState.isWritten() && !isInEntry && isSettled) {
             writeBatch(diskState);
         }
         if (turns != null) {
             // The responses leave now, even if a slow query follows.
             reply.endStaging();
         }
-        return flushed + applied + (exceptions.isInDoubt() ? 0 : serveQueries() + eventSender.run(limit));
+        return flushed + applied + (isSettled ? serveQueries() + eventSender.run(limit) : 0);
+    }
+
+    private boolean isPaused() {
+        return exceptions.isWaiting() || splits.awaited() != null;
+    }
+
+    private int endSplit() {
+        final ChildGroup child = splits.end();
+        if (diskState != null) {
+            diskState.effects().addChild(child.encode());
+            writeBatch(diskState);
+        }
+        return 1;
+    }
+
+    public Splits splits() {
+        return splits;
     }
 
     @Override
     public void onClose() {
-        CloseHelper.closeAll(stateMachine, this::closeTimers);
+        CloseHelper.closeAll(splits::discard, stateMachine, this::closeTimers);
     }
 
     /** Frees the memory of the timers. The agent must not run any more. */
@@ -686,10 +709,7 @@ public final class ApplyAgent implements Agent {
         final long untilIndex = Math.min(commitIndex.getAcquire(), hashes.nextIndex());
         final boolean wasInEntry = isInEntry;
         limit.begin();
-        while (limit.isOpen()
-                && reply.hasRoom()
-                && !exceptions.isWaiting()
-                && (isInEntry || cursor.tryNext(untilIndex))) {
+        while (limit.isOpen() && reply.hasRoom() && !isPaused() && (isInEntry || cursor.tryNext(untilIndex))) {
             if (!isInEntry && turns == null && rights.mustWait(cursor)) {
                 cursor.seek(cursor.index());
                 break;

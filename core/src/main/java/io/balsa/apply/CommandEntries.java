@@ -33,6 +33,7 @@ final class CommandEntries {
             final CommandVersion version,
             final ReplicatedClock clock,
             final PendingReply reply,
+            final Splits splits,
             final int maxResponseLength) {
         this.sessions = sessions;
         this.calls = calls;
@@ -40,7 +41,7 @@ final class CommandEntries {
         this.clock = clock;
         this.reply = reply;
         this.maxResponseLength = maxResponseLength;
-        command = new EntryCommand(sessions);
+        command = new EntryCommand(sessions, splits);
     }
 
     /** Returns the number of commands applied since the start, not counting duplicates. */

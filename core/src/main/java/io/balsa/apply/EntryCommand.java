@@ -2,7 +2,9 @@ package io.balsa.apply;
 
 import io.balsa.apply.call.BorrowedViews;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateSnapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -15,13 +17,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class EntryCommand implements CommittedCommand {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final SessionTable sessions;
+    private final Splits splits;
+    private boolean isRunning;
     private long index;
     private long term;
     private long sessionId;
     private int version;
     private long timeMs;
 
-    EntryCommand(final SessionTable sessions) {
+    EntryCommand(final SessionTable sessions, final Splits splits) {
+        this.splits = splits;
         this.sessions = sessions;
     }
 
@@ -35,6 +40,7 @@ final class EntryCommand implements CommittedCommand {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        isRunning = true;
         index = entryIndex;
         term = entryTerm;
         sessionId = session;
@@ -45,6 +51,7 @@ final class EntryCommand implements CommittedCommand {
 
     /** Revokes access to the command after the callback has returned. */
     void revoke() {
+        isRunning = false;
         if (BorrowedViews.REVOKED) {
             view.wrap(0, 0);
         }
@@ -94,5 +101,19 @@ final class EntryCommand implements CommittedCommand {
     @Override
     public int length() {
         return view.capacity();
+    }
+
+    @Override
+    public void split(final int groupId, final StateSnapshot part, final long... timerIds) {
+        if (!isRunning) {
+            throw new IllegalStateException(
+                    "a command is used after its call: newGroup=" + groupId + "; split inside apply");
+        }
+        splits.begin(this, groupId, part, timerIds);
+    }
+
+    @Override
+    public void splitFiles(final int groupId, final DiskStateMachine.Part part, final long... timerIds) {
+        split(groupId, new Split.PartFiles(part), timerIds);
     }
 }

@@ -39,6 +39,7 @@ final class PendingReply {
 
     private final EgressRing egress;
     private final MachineCalls calls;
+    private final Splits splits;
     private final BufferPool pool;
     private final long gatewayId;
     private volatile boolean responding;
@@ -51,9 +52,15 @@ final class PendingReply {
     /** End of the replies that need no confirmation of an exception. */
     private int certainEnd;
 
-    PendingReply(final EgressRing egress, final MachineCalls calls, final BufferPool pool, final long gatewayId) {
+    PendingReply(
+            final EgressRing egress,
+            final MachineCalls calls,
+            final Splits splits,
+            final BufferPool pool,
+            final long gatewayId) {
         this.egress = egress;
         this.calls = calls;
+        this.splits = splits;
         this.pool = pool;
         this.gatewayId = gatewayId;
     }
@@ -82,7 +89,8 @@ final class PendingReply {
         final int code = (fits ? result : ResponseStatus.RESPONSE_TOO_LARGE).code();
         final int length = fits ? replyLength : 0;
         // If only this node has failed, the client must get its reply from the next leader.
-        if (calls.exceptions().waitsAfterEntry()) {
+        // After the reply to a split, the client expects the new group to exist.
+        if (calls.exceptions().waitsAfterEntry() || splits.isUnderWay()) {
             keep(COMMAND, session, commandSequence, 0, code, length);
         } else {
             send(COMMAND, session, commandSequence, 0, code, length);

@@ -94,6 +94,21 @@ final class ReplicatedClock implements Timers {
         return false;
     }
 
+    /** Removes some timers, and returns the clock of a new group that has them. Returns null as {@link #image} does. */
+    @Nullable
+    ClockImage handOver(final long[] timerIds) {
+        final TimerSet moved = new TimerSet();
+        for (final long timerId : timerIds) {
+            final long expiryMs = expiryMs(timerId);
+            if (cancel(timerId)) {
+                moved.put(timerId, expiryMs);
+            }
+        }
+        final ClockImage image = timeMs == 0 && moved.size() == 0 ? null : new ClockImage(timeMs, moved);
+        moved.clear();
+        return image;
+    }
+
     /** Removes the timers, and frees their memory. */
     void close() {
         timers.clear();

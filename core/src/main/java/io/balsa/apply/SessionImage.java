@@ -54,8 +54,13 @@ final class SessionImage implements AutoCloseable {
     private SessionImage() {}
 
     /** Copies the sessions and their events. */
-    static SessionImage of(final SessionTable table, final SessionEvents events) {
+    static SessionImage of(final SessionTable table, final SessionEvents events, final List<ChildGroup> children) {
         final SessionImage image = new SessionImage();
+        for (final ChildGroup child : children) {
+            final byte[] bytes = child.encode();
+            image.scratch(bytes.length).putBytes(0, bytes);
+            image.add(bytes.length);
+        }
         EventImage.add(events, image);
         OwnerImage.add(table, image);
         image.scratch.putInt(0, table.sessionCount(), ORDER);
@@ -125,11 +130,11 @@ final class SessionImage implements AutoCloseable {
     }
 
     /**
-     * Replaces the sessions, their events and the replicated clock with those of a snapshot.
+     * Replaces the sessions, their events and the replicated clock with those of a snapshot. Returns the children that it lists.
      *
      * @throws IllegalStateException if the bytes are not a valid table
      */
-    static void load(
+    static List<ChildGroup> load(
             final SnapshotSource source,
             final SessionTable table,
             final SessionEvents events,
@@ -142,6 +147,7 @@ final class SessionImage implements AutoCloseable {
         } else {
             clock.restore(0, new PagedArray(), 0);
         }
+        final List<ChildGroup> children = ChildGroup.load(source, head);
         events.clear();
         if (EventImage.isIn(head)) {
             EventImage.load(source, head, events);
@@ -156,6 +162,7 @@ final class SessionImage implements AutoCloseable {
         }
         require(table.sessionCount() == sessionCount, "sessionCount", sessionCount);
         owners.forEach(table::own);
+        return children;
     }
 
     private static void loadSession(final SnapshotSource source, final SessionTable table, final UnsafeBuffer head) {

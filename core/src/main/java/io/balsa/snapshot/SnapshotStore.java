@@ -11,6 +11,7 @@ import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskFullException;
+import io.balsa.disk.Folders;
 import io.balsa.disk.RoomToOverwrite;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
@@ -91,7 +92,7 @@ public final class SnapshotStore {
     /** The readers of snapshots with files. Their folders are kept until they are closed. */
     private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
 
-    private final Path root;
+    private final SnapshotDisk shared;
 
     /** Whether the directory exists and is durable. */
     private volatile boolean hasDirectory;
@@ -99,7 +100,7 @@ public final class SnapshotStore {
     private SnapshotStore(final SnapshotDisk shared, final Path directory) {
         this.directory = directory;
         disk = shared.disk;
-        root = shared.root;
+        this.shared = shared;
         owner = shared.owner;
         config = shared.config;
         roomToOverwrite = shared.roomToOverwrite;
@@ -126,11 +127,21 @@ public final class SnapshotStore {
         }
     }
 
+    /** Creates an empty store for another group of this host. Deletes all that its directory contains. */
+    public SnapshotStore createOther(final Path groupDirectory) throws IOException {
+        if (disk.exists(groupDirectory)) {
+            Folders.delete(disk, groupDirectory);
+        }
+        final SnapshotStore store = empty(shared, groupDirectory);
+        store.createDirectory();
+        return store;
+    }
+
     /** Creates the directory if necessary, and makes it durable. A state machine on disk needs it before its first checkpoint. */
     public void createDirectory() throws IOException {
         if (!hasDirectory) {
             disk.createDirectories(directory);
-            for (Path path = directory; path != null && path.startsWith(root); path = path.getParent()) {
+            for (Path path = directory; path != null && path.startsWith(shared.root); path = path.getParent()) {
                 disk.syncDirectory(path);
             }
             hasDirectory = true;

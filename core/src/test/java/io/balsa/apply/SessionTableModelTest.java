@@ -97,7 +97,7 @@ class SessionTableModelTest {
         }
 
         private static MemorySnapshot imageOf(final SessionTable written) {
-            try (SessionImage image = SessionImage.of(written, new SessionEvents(written, CALLS))) {
+            try (SessionImage image = SessionImage.of(written, new SessionEvents(written, CALLS), List.of())) {
                 final MemorySnapshot bytes = new MemorySnapshot();
                 boolean more = true;
                 while (more) {

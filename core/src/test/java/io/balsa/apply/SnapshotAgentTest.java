@@ -234,7 +234,7 @@ class SnapshotAgentTest {
         final SnapshotHead head = store.nextHead(100, replica.apply.appliedTerm(), MEMBERSHIP);
         final SessionTable sessions = new SessionTable(0);
         final MachineCalls calls = new MachineCalls(new JournalMachine(), new CallScratch(1));
-        final SessionImage image = SessionImage.of(sessions, new SessionEvents(sessions, calls));
+        final SessionImage image = SessionImage.of(sessions, new SessionEvents(sessions, calls), List.of());
         agent.offer(new AppliedSnapshot(head, null, image, new FailingView(problem)));
 
         while (agent.doWork() > 0) {

@@ -7,6 +7,7 @@ import io.balsa.statemachine.Events;
 import io.balsa.statemachine.Timers;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   TIMER   timer id (8)     expiry, or NOT_SCHEDULED if cancelled (8)
  *   EVENT   session id (8)   length (4)   event
  *   END     status (1)       length (4)   response; ends each call
+ *   CHILD                    length (4)   the group that the last call has created by a split
  * </pre>
  *
  * <p>Threading: the apply thread. Allocates only when the buffer grows.
@@ -27,6 +29,7 @@ public final class CallEffects {
     private static final byte TIMER = 1;
     private static final byte EVENT = 2;
     private static final byte END = 3;
+    private static final byte CHILD = 4;
 
     private static final int FIRST_CAPACITY = 256;
     /** A larger buffer is released after its use. */
@@ -104,6 +107,22 @@ public final class CallEffects {
         bytes.putByte(claim(1), END);
         bytes.putByte(claim(1), (byte) status.code());
         addBytes(response == null ? bytes : response.bytes(), 0, response == null ? 0 : response.sendLength());
+    }
+
+    /** Records the group that the last call has created. No call may follow. */
+    public void addChild(final byte[] child) {
+        bytes.putByte(claim(1), CHILD);
+        addBytes(new UnsafeBuffer(child), 0, child.length);
+    }
+
+    /** Repeats {@link #addChild}, if that is the next effect. */
+    public void repeatChild(final Consumer<byte[]> taker) {
+        if (position < bytes.capacity() && bytes.getByte(position) == CHILD) {
+            take(1);
+            final byte[] child = new byte[bytes.getInt(take(Integer.BYTES), LITTLE_ENDIAN)];
+            bytes.getBytes(take(child.length), child);
+            taker.accept(child);
+        }
     }
 
     private void addBytes(final DirectBuffer source, final int offset, final int length) {

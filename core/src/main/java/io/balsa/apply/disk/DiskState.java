@@ -19,6 +19,7 @@ import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -119,15 +120,19 @@ public final class DiskState {
     /**
      * Brings the node's side from the snapshot to the index of the state, without calling the state machine.
      *
+     * @param children gets the groups that splits have created, see {@link CallEffects#addChild}
      * @param applyEntry applies the whole entry at the cursor, with {@link #effects} in place of the state machine
      */
-    public void replay(final long fromIndex, final LogCursor log, final Runnable applyEntry) {
+    public void replay(
+            final long fromIndex, final LogCursor log, final Consumer<byte[]> children, final Runnable applyEntry) {
         isKept = false;
         log.seek(fromIndex + 1);
         try {
             for (long index = fromIndex; index < writtenIndex; ) {
                 final BatchRecord record = BatchRecord.of(machine.readRecord(index + 1));
-                if (record == null || record.firstIndex() != index + 1 || !replayBatch(record, log, applyEntry)) {
+                if (record == null
+                        || record.firstIndex() != index + 1
+                        || !replayBatch(record, log, children, applyEntry)) {
                     folder.markInvalid();
                     throw new StorageException("a record in the state is damaged, or does not match the log: folder="
                             + folder.path() + ", index=" + (index + 1)
@@ -142,7 +147,8 @@ public final class DiskState {
         startBatch(writtenIndex);
     }
 
-    private boolean replayBatch(final BatchRecord record, final LogCursor log, final Runnable applyEntry) {
+    private boolean replayBatch(
+            final BatchRecord record, final LogCursor log, final Consumer<byte[]> children, final Runnable applyEntry) {
         effects.startReplay(record.bytes());
         entriesHash = 0;
         try {
@@ -155,6 +161,7 @@ public final class DiskState {
             }
             throw e;
         }
+        effects.repeatChild(children);
         return entriesHash == record.entriesHash() && effects.position() == record.bytes().length;
     }
 

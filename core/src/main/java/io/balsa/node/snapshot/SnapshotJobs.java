@@ -1,8 +1,12 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
 import io.balsa.log.ReplicaLog;
+import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotStore;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -36,6 +40,7 @@ final class SnapshotJobs {
 
     private final @Nullable StaleFiles stale;
     private volatile @Nullable SnapshotReads reads;
+    private volatile @Nullable FirstSnapshot child;
     private @Nullable SnapshotTransfer transfer;
     private boolean isActive;
     private long workedNs;
@@ -132,6 +137,18 @@ final class SnapshotJobs {
         return opened;
     }
 
+    /** Any thread may call this. */
+    synchronized CompletableFuture<Void> writeChild(final Split split, final SnapshotHead head, final Path directory) {
+        final FirstSnapshot job = new FirstSnapshot(replica.store(), split, head, directory);
+        if (isClosed) {
+            job.close();
+        } else {
+            child = job;
+            wake();
+        }
+        return job.written;
+    }
+
     boolean tryClose() {
         if (!isClosing) {
             isClosing = true;
@@ -158,6 +175,7 @@ final class SnapshotJobs {
         }
         final int work = transfer()
                 + loader.doWork()
+                + continueChild()
                 + freeSpace()
                 + thread.budget.write(writer, thread.clock.nanoTime())
                 + read();
@@ -167,6 +185,26 @@ final class SnapshotJobs {
         }
         isUnderWay = writer.hasSnapshot() || (transfer != null && transfer.isUnderWay());
         return work;
+    }
+
+    private int continueChild() {
+        final FirstSnapshot job = child;
+        if (job == null) {
+            return 0;
+        }
+        if (job.written.isDone()) {
+            forget(job);
+        } else {
+            job.step();
+        }
+        return 1;
+    }
+
+    /** Releases the handed state. The next split may already have replaced the job. */
+    private synchronized void forget(final FirstSnapshot job) {
+        if (job.equals(child)) {
+            child = null;
+        }
     }
 
     private int transfer() {
@@ -217,7 +255,7 @@ final class SnapshotJobs {
     /** Ends all work. After the end of the snapshot thread, any thread may call this. */
     synchronized void close() {
         try {
-            CloseHelper.closeAll(this::closeFiles, loader::onClose, writer::onClose);
+            CloseHelper.closeAll(this::closeFiles, loader::onClose, writer::onClose, child);
         } finally {
             isUnderWay = false;
             isClosed = true;

@@ -334,6 +334,7 @@ final class SnapshotKeeper {
                 && !writer.isBusy()
                 && (state == null || state.isWritten())
                 && apply.isAtHand()
+                && !apply.splits().isUnderWay()
                 // A snapshot would keep a wrong state beyond a restart, and pass it to other nodes.
                 && !apply.exceptions().isInDoubt();
     }
@@ -430,7 +431,7 @@ final class SnapshotKeeper {
             // ended. Until then, the leader sends no entries.
             return Installation.DONE;
         }
-        if (!apply.isAtHand()) {
+        if (!apply.isAtHand() || apply.splits().isUnderWay()) {
             return Installation.LATER;
         }
         final long snapshotOrigin = origin.awaitedNumber();

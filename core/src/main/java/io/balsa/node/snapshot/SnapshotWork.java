@@ -1,11 +1,15 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
+import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotStore;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -153,5 +157,10 @@ public final class SnapshotWork {
         jobs.in.clear();
         jobs.out.clear();
         return true;
+    }
+
+    /** Writes the first snapshot of a new group into its directory, and replaces what a crash has left there. Any thread may call this. */
+    public CompletableFuture<Void> writeChild(final Split split, final SnapshotHead head, final Path directory) {
+        return jobs.writeChild(split, head, directory);
     }
 }

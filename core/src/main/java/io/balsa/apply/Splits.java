@@ -1,0 +1,110 @@
+package io.balsa.apply;
+
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.StateSnapshot;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The splits of one replica: the groups that it has created, and the split that it waits for.
+ *
+ * <p>After a command has split the group, the handed state exists only in memory. Until the new group is durable, the replica applies
+ * nothing, answers nothing, writes no batch, and neither takes nor installs a snapshot. So after a crash, it applies the command again.
+ *
+ * <p>Threading: the thread that owns the {@link ApplyAgent}.
+ */
+public final class Splits {
+    private static final int NO_GROUP = -1;
+
+    private final MachineCalls calls;
+    private final SessionTable sessions;
+    private final ReplicatedClock clock;
+    private int ownId = NO_GROUP;
+    private List<ChildGroup> children = List.of();
+    private @Nullable Split pending;
+    /** The group of the pending split, once it is durable. */
+    private @Nullable ChildGroup durable;
+
+    Splits(final MachineCalls calls, final SessionTable sessions, final ReplicatedClock clock) {
+        this.calls = calls;
+        this.sessions = sessions;
+        this.clock = clock;
+    }
+
+    /** Lets commands split the group with this id. */
+    public void allow(final int groupId) {
+        ownId = groupId;
+    }
+
+    /** See {@link CommittedCommand#split}. A refusal depends only on the replicated state. */
+    void begin(final CommittedCommand command, final int groupId, final StateSnapshot part, final long[] timerIds) {
+        Objects.requireNonNull(part, "part");
+        if (ownId == NO_GROUP) {
+            throw new CommandRejectedException("only a group of a RaftHost can split");
+        }
+        if (pending != null) {
+            throw new CommandRejectedException("a command may split its group only once: newGroup=" + groupId);
+        }
+        if (groupId < 0 || groupId == ownId || children.stream().anyMatch(child -> child.groupId() == groupId)) {
+            throw new CommandRejectedException("the id of the new group is negative or was used before: group=" + ownId
+                    + ", newGroup=" + groupId + "; choose an id that no group has had");
+        }
+        final int version = command.version();
+        final int maxResponseBytes = sessions.maxResponseBytes();
+        final SessionTable noSessions = new SessionTable(0);
+        pending = new Split(
+                groupId,
+                head -> (part instanceof Split.PartFiles ? head.withFiles() : head).with(maxResponseBytes, version),
+                clock.handOver(timerIds),
+                SessionImage.of(noSessions, new SessionEvents(noSessions, calls), List.of()),
+                part);
+    }
+
+    /** Returns whether the last applied command has split the group, and the replica has not continued yet. */
+    public boolean isUnderWay() {
+        return pending != null;
+    }
+
+    /** Returns the split that waits for {@link #onDurable}, or null. */
+    public @Nullable Split awaited() {
+        return durable == null ? pending : null;
+    }
+
+    /** Lets the replica continue, because the new group is durable or has no place on this host. */
+    public void onDurable(final ChildGroup child) {
+        durable = child;
+    }
+
+    /** Ends the split after {@link #onDurable}, and returns its group. */
+    ChildGroup end() {
+        final ChildGroup child = Objects.requireNonNull(durable);
+        discard();
+        pending = null;
+        durable = null;
+        add(child);
+        return child;
+    }
+
+    void add(final ChildGroup child) {
+        children = Stream.concat(children.stream(), Stream.of(child)).toList();
+    }
+
+    void restore(final List<ChildGroup> loaded) {
+        children = loaded;
+    }
+
+    /** Returns the groups that this group has created, oldest first. */
+    public List<ChildGroup> children() {
+        return children;
+    }
+
+    void discard() {
+        if (pending != null) {
+            pending.discard();
+        }
+    }
+}
