@@ -14,7 +14,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.statemachine.TimedStateMachine;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Creates a state from commands instead of a log. This class is internal.
@@ -30,7 +30,7 @@ public final class CommandReplay {
     private static final int PAYLOAD = EntryFrame.HEADER_LENGTH;
 
     private final LogReplay replay;
-    private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+    private final UnsafeBuffer frame = new UnsafeBuffer(new byte[PAYLOAD + SessionOpenPayload.MAX_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final long sessionId;
     private long sequence;
@@ -86,6 +86,7 @@ public final class CommandReplay {
 
     private void execute(final byte[] command) {
         sequence++;
+        frame.wrap(new byte[PAYLOAD + SessionOpenPayload.MAX_LENGTH + command.length]);
         final int start = new CommandEntryEncoder()
                 .wrapAndApplyHeader(frame, PAYLOAD, header)
                 .sessionId(sessionId)

@@ -87,15 +87,11 @@ public final class DatabaseImport implements EtcdFormats {
         }
     }
 
-    /**
-     * Checks the hash, if the file has one. Returns the secret for the gateway tokens. It is derived from the file, because nodes that import
-     * the file separately must get the same state. It cannot be computed from the hash, which operators may publish.
-     */
+    /** Checks the hash, if the file has one. Returns the secret for the gateway tokens. */
     private static byte[] verify(final BoltReader file, final long size, final LongConsumer progress)
             throws IOException {
         final MessageDigest hash = DatabaseExport.newHash();
-        final MessageDigest secret = DatabaseExport.newHash();
-        secret.update("gateway tokens".getBytes(UTF_8));
+
         final int hashLength = (int) (size % file.pageLength());
         final long length = size - hashLength;
         if (hashLength != 0 && hashLength != hash.getDigestLength()) {
@@ -105,16 +101,32 @@ public final class DatabaseImport implements EtcdFormats {
             final byte[] piece = file.read(offset, (int) Math.min(PIECE_LENGTH, length - offset))
                     .array();
             hash.update(piece);
-            secret.update(piece);
+
             progress.accept(piece.length);
         }
+        final byte[] secret = secretOf(hash);
         final String expected =
                 HexFormat.of().formatHex(file.read(length, hashLength).array());
         final String found = HexFormat.of().formatHex(hash.digest());
         if (hashLength > 0 && !found.equals(expected)) {
             throw new IllegalArgumentException("wrong checksum: expected=" + expected + ", found=" + found);
         }
-        return Arrays.copyOf(secret.digest(), KvLogins.TOKEN_LENGTH);
+        return secret;
+    }
+
+    /**
+     * Derives the secret from the file, because nodes that import it separately must get the same state. The secret cannot be computed from
+     * the hash of the file, which operators may publish.
+     */
+    private static byte[] secretOf(final MessageDigest unfinished) {
+        try {
+            return Arrays.copyOf(
+                    ((MessageDigest) unfinished.clone()).digest("gateway tokens".getBytes(UTF_8)),
+                    KvLogins.TOKEN_LENGTH);
+        } catch (final CloneNotSupportedException e) {
+            throw new IllegalStateException(
+                    "this JVM cannot copy a SHA-256 digest; use the security providers of the JDK", e);
+        }
     }
 
     /** A compaction that is only scheduled counts, too: it may have removed some records, and etcd would finish it. */
