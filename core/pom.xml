@@ -330,6 +330,8 @@
             <include>io/balsa/node/NodeRestore.java</include>
             <include>io/balsa/node/NodeSetting.java</include>
             <include>io/balsa/node/NodeStatus.java</include>
+            <include>io/balsa/node/RaftGroup.java</include>
+            <include>io/balsa/node/RaftHost.java</include>
             <include>io/balsa/node/RaftNode.java</include>
             <include>io/balsa/node/ThreadingMode.java</include>
             <include>io/balsa/snapshot/SnapshotFile.java</include>

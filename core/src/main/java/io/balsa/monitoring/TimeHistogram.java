@@ -1,5 +1,7 @@
 package io.balsa.monitoring;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -11,9 +13,25 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class TimeHistogram {
     private final AtomicLongArray counts = new AtomicLongArray(TimeDistribution.BUCKETS);
     private final AtomicLong sumNs = new AtomicLong();
+    private final TimeHistogram[] parts;
 
     /** Creates an empty histogram. */
-    public TimeHistogram() {}
+    public TimeHistogram() {
+        this(new TimeHistogram[0]);
+    }
+
+    private TimeHistogram(final TimeHistogram[] parts) {
+        this.parts = parts;
+    }
+
+    /**
+     * Returns a view of the sum of several histograms, each with its own writer.
+     *
+     * @hidden only the host uses it
+     */
+    public static TimeHistogram sumOf(final List<TimeHistogram> parts) {
+        return new TimeHistogram(parts.toArray(TimeHistogram[]::new));
+    }
 
     /** Records one duration, in nanoseconds. */
     public void record(final long timeNs) {
@@ -35,7 +53,11 @@ public final class TimeHistogram {
 
     /** Returns the number of samples in a bucket. */
     public long count(final int bucket) {
-        return counts.getAcquire(bucket);
+        long count = counts.getAcquire(bucket);
+        for (final TimeHistogram part : parts) {
+            count += part.count(bucket);
+        }
+        return count;
     }
 
     /** Returns a copy of the current counts. */
@@ -44,6 +66,11 @@ public final class TimeHistogram {
         for (int bucket = 0; bucket < copy.length; bucket++) {
             copy[bucket] = count(bucket);
         }
-        return new TimeDistribution(copy, sumNs.getAcquire());
+        return new TimeDistribution(
+                copy,
+                sumNs.getAcquire()
+                        + Arrays.stream(parts)
+                                .mapToLong(part -> part.sumNs.getAcquire())
+                                .sum());
     }
 }

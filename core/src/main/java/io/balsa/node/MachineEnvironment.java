@@ -35,6 +35,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file system, the clock and the network of the machine, with one selector for peers and clients. A simulator can replace each of them.
@@ -86,7 +87,7 @@ class MachineEnvironment implements Environment {
      *
      * @throws RuntimeException if a flag of the JVM is missing, or if a certificate or key cannot be used
      */
-    static MachineEnvironment open(final NodeConfig config, final StateMachine stateMachine) {
+    static MachineEnvironment open(final NodeConfig config, final @Nullable StateMachine stateMachine) {
         try {
             BufferAccess.check();
             checkMemory(config, StateMemory.machineBytes());

@@ -213,7 +213,11 @@ public enum NodeSetting {
      */
     APPLY_THREAD("apply.thread", 2, 0, 2, "1 to give the state machine its own thread, 2 only if its state is on disk"),
     /** If one batch on the apply thread takes this long, a leader asks another node to lead, and the node's liveness check fails. */
-    APPLY_STALL_MS("apply.stall.ms", 30_000, 100, 86_400_000, "milliseconds until the apply thread counts as hanging");
+    APPLY_STALL_MS("apply.stall.ms", 30_000, 100, 86_400_000, "milliseconds until the apply thread counts as hanging"),
+    /** Number of loops of a {@link RaftHost}. Each has its own thread, log and sync. A data directory keeps the highest number it has had. */
+    HOST_LOOPS("host.loops", 1, 1, 64, "loops over which a RaftHost spreads its groups"),
+    /** Number of threads that the groups of a {@link RaftHost} share for their state machines; see {@link #APPLY_THREAD}. */
+    HOST_APPLY_THREADS("host.apply.threads", 4, 1, 256, "apply threads that the groups of a RaftHost share");
 
     private final String key;
     private final long defaultValue;

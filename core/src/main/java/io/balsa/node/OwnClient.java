@@ -1,36 +1,35 @@
 package io.balsa.node;
 
-import io.balsa.client.BalsaClient;
-import io.balsa.client.ClientConfig;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client that {@link RaftNode#submit} and {@link RaftNode#query} use. Most nodes never need this client, so it is created at the first
+ * The client that {@link RaftNode#submit} and {@link RaftGroup#submit} use. Most nodes never need this client, so it is created at the first
  * request. It is closed with the node.
  *
  * <p>Threading: any thread.
  */
-final class OwnClient implements AutoCloseable {
-    private final ClientConfig.LocalNode node;
-    private volatile @Nullable BalsaClient client;
+final class OwnClient<C extends AutoCloseable> implements AutoCloseable {
+    private final Supplier<C> opener;
+    private volatile @Nullable C client;
     private boolean closed;
 
-    OwnClient(final ClientConfig.LocalNode node) {
-        this.node = node;
+    OwnClient(final Supplier<C> opener) {
+        this.opener = opener;
     }
 
-    BalsaClient get() {
-        final BalsaClient opened = client;
+    C get() {
+        final C opened = client;
         return opened == null ? open() : opened;
     }
 
-    private synchronized BalsaClient open() {
-        BalsaClient opened = client;
+    private synchronized C open() {
+        C opened = client;
         if (opened == null) {
-            opened = BalsaClient.of(node);
+            opened = opener.get();
             if (closed) {
-                opened.close();
+                CloseHelper.close(opened);
             }
             client = opened;
         }
@@ -40,7 +39,7 @@ final class OwnClient implements AutoCloseable {
     /** Closes the client. Unanswered requests and all later requests fail. */
     @Override
     public void close() {
-        final BalsaClient opened;
+        final C opened;
         synchronized (this) {
             closed = true;
             opened = client;

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.LocalPort;
 import io.balsa.client.ReadMode;
@@ -12,6 +13,7 @@ import io.balsa.node.host.Host;
 import io.balsa.node.host.HostRunner;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.host.InvokedAgents;
+import io.balsa.node.host.SoleGroup;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsConfig;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private final NodeConfig config;
-    private final OwnClient ownClient = new OwnClient(this);
+    private final OwnClient<BalsaClient> ownClient = new OwnClient<>(() -> BalsaClient.of(this));
+    private final SoleGroup group;
     private final Host host;
     private final HostRunner runner;
 
@@ -49,8 +52,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             final FatalErrorPolicy fatalErrors,
             final HostThreads threads) {
         this.config = config;
-        host = new Host(environment, config, stateMachine, published -> new NodeStatus(published, threads));
-        runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close);
+        group = new SoleGroup(environment, config, stateMachine, published -> new NodeStatus(published, threads));
+        host = group.host();
+        runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close, () -> List.of(parts()));
     }
 
     /** Starts a node. If a fatal error occurs, the node writes the error to the event log and stops. */
@@ -107,7 +111,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /** Returns the current state of the node. */
     public NodeStatus status() {
-        return host.status();
+        return group.status();
     }
 
     /**
@@ -115,7 +119,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * same metrics to Prometheus.
      */
     public List<Metric> metrics() {
-        return host.metrics();
+        return group.metrics();
     }
 
     /**
@@ -217,7 +221,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     ReplicaParts parts() {
-        return host.replica().parts();
+        return group.replica().parts();
     }
 
     /**
@@ -227,7 +231,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     leader could then never be sure of its leadership
      */
     public void addLeadershipListener(final LeadershipListener listener) {
-        host.replica().leadership().add(listener);
+        group.replica().leadership().add(listener);
         host.arrivals().wakeUp();
     }
 

@@ -1,9 +1,10 @@
 package io.balsa.node;
 
 import io.balsa.statemachine.StateMachine;
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +14,28 @@ import java.util.function.Supplier;
  * <p>Threading: any thread.
  */
 final class UsedStateMachines {
-    private static final List<WeakReference<StateMachine>> USED = new ArrayList<>();
+    /** Refers to a state machine by its identity, without keeping it in memory. */
+    private static final class Used extends WeakReference<StateMachine> {
+        private final int hash;
+
+        Used(final StateMachine machine) {
+            super(machine, COLLECTED);
+            hash = System.identityHashCode(machine);
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other == this || (other instanceof Used used && get() != null && get() == used.get());
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    private static final ReferenceQueue<StateMachine> COLLECTED = new ReferenceQueue<>();
+    private static final Set<Used> USED = new HashSet<>();
 
     private UsedStateMachines() {}
 
@@ -37,16 +59,19 @@ final class UsedStateMachines {
         }
     }
 
-    private static synchronized void add(final StateMachine machine) {
-        USED.removeIf(used -> used.get() == null);
-        if (USED.stream().anyMatch(used -> used.get() == machine)) {
+    /** Returns the state machine, which now counts as used. */
+    static synchronized StateMachine add(final StateMachine machine) {
+        for (Object gone = COLLECTED.poll(); gone != null; gone = COLLECTED.poll()) {
+            USED.remove(gone);
+        }
+        if (!USED.add(new Used(machine))) {
             throw new IllegalArgumentException("this state machine already belongs to a node: class="
                     + machine.getClass().getName() + "; create a new one for each node, and after each restart");
         }
-        USED.add(new WeakReference<>(machine));
+        return machine;
     }
 
     private static synchronized void remove(final StateMachine machine) {
-        USED.removeIf(used -> used.get() == machine);
+        USED.remove(new Used(machine));
     }
 }

@@ -6,15 +6,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes events to the logger {@code io.balsa.node}.
  *
- * <p>Threading: stateless.
+ * <p>Threading: any thread.
  */
 public final class EventLog {
     private static final System.Logger LOG = System.getLogger("io.balsa.node");
 
     private EventLog() {}
 
-    /** Logs an event. Converts its values to text first, because the logger would format numbers for the user's locale. */
+    /** Logs an event. On the loop of a host with groups, it belongs to the current group; see {@link GroupEvents}. */
     public static void log(final System.Logger.Level level, final String format, final @Nullable Object... values) {
+        final GroupEvents groups = GroupEvents.current();
+        if (groups == null) {
+            logForHost(level, format, values);
+        } else {
+            groups.log(level, format, values);
+        }
+    }
+
+    /** Logs an event of no group. Converts its values to text first, because the logger would format numbers for the user's locale. */
+    public static void logForHost(
+            final System.Logger.Level level, final String format, final @Nullable Object... values) {
         LOG.log(level, format, Stream.of(values).map(String::valueOf).toArray());
     }
 }

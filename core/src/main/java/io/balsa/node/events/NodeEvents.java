@@ -9,6 +9,8 @@ import io.balsa.log.segment.CutTail;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -316,12 +318,12 @@ public final class NodeEvents {
     }
 
     public static void addressLearned(final int nodeId, final Member member) {
-        log(System.Logger.Level.INFO, "node {0} uses an announced address: member={1}", nodeId, member);
+        EventLog.logForHost(System.Logger.Level.INFO, "node {0} uses an announced address: member={1}", nodeId, member);
     }
 
     /** @param isAnswered whether this node announces its own address again, to replace the wrong one on the other members */
     public static void otherAddressAnnounced(final Member self, final String other, final boolean isAnswered) {
-        log(
+        EventLog.logForHost(
                 System.Logger.Level.WARNING,
                 "node {0} has an address that differs from the one that the"
                         + " other members know: own={1}, known={2}; {3}",
@@ -345,12 +347,34 @@ public final class NodeEvents {
     }
 
     public static void addressesNotWritten(final int nodeId, final Path file, final IOException e) {
-        log(
+        EventLog.logForHost(
                 System.Logger.Level.WARNING,
                 "node {0} cannot store the announced addresses, and will keep trying: file={1}, cause={2}",
                 nodeId,
                 file,
                 e.getMessage());
+    }
+
+    public static void hostRecovered(final NodeConfig config, final int groups, final int loops) {
+        log(
+                System.Logger.Level.INFO,
+                "host {0} recovered: dataDirectory={1}, groups={2}, loops={3}, members={4}",
+                config.nodeId(),
+                config.dataDirectory().toAbsolutePath(),
+                groups,
+                loops,
+                config.members());
+    }
+
+    public static void replicaFailed(final int nodeId, final Throwable error) {
+        final StringWriter trace = new StringWriter();
+        error.printStackTrace(new PrintWriter(trace));
+        log(
+                System.Logger.Level.ERROR,
+                "the replica on host {0} has stopped, and the other groups continue; remove the cause and restart the"
+                        + " host, or remove the group and join it: {1}",
+                nodeId,
+                trace.toString().strip());
     }
 
     public static void closed(final int nodeId) {

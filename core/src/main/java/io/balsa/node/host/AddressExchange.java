@@ -1,7 +1,6 @@
 package io.balsa.node.host;
 
 import io.balsa.client.ClientPort;
-import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
@@ -24,15 +23,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates the {@link AddressBook} among the members, and decides which nodes this node stays connected to. These nodes are its peers.
  *
- * <p>Peers are the nodes in the current membership, those in the settings, and guests. A node becomes a <em>guest</em> in any of three
+ * <p>Peers are the nodes in the membership of any group, those in the settings, and guests. A node becomes a <em>guest</em> in any of three
  * ways: it introduces itself, another node lists it as a member, or it is removed from the membership. For example, a guest may be waiting
  * to be added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
  * {@value #GUEST_MS} ms.
@@ -65,18 +62,19 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         }
     }
 
-    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients, RaftStatus raft) {}
+    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients) {}
 
     private final NodeConfig config;
     private final AddressFile file;
-    private final Consumer<List<Member>> onMembers;
+    private final Roster.Counts groups;
+    private final boolean hasGroups;
     private final AddressBook book;
     private final int guestTicks;
     private final int rivalTicks;
     private final List<Peer> peers = new ArrayList<>();
 
     private @Nullable Ports ports;
-    private Membership membership;
+    private Roster roster;
     private boolean hasNewGuest;
     private int storedChange;
     private int ticksSinceRival;
@@ -86,26 +84,22 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private volatile Map<Integer, String> labels = Map.of();
     private final Queue<Announcement> newLabels = new ConcurrentLinkedQueue<>();
 
-    /** @param onMembers receives the addresses of the current members after each change */
-    AddressExchange(
-            final NodeConfig config,
-            final Membership membership,
-            final AddressFile file,
-            final Consumer<List<Member>> onMembers) {
+    AddressExchange(final NodeConfig config, final AddressFile file, final boolean hasGroups) {
         this.config = config;
         this.file = file;
-        this.onMembers = onMembers;
+        this.hasGroups = hasGroups;
+        groups = new Roster.Counts(config.nodeId());
         guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
         rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
         ticksSinceRival = rivalTicks;
-        this.membership = membership;
+        roster = groups.get();
         book = new AddressBook(config, file.read(), nodeId -> peer(nodeId) != null || isRegular(nodeId));
         known = config.members();
     }
 
     /** Sets the transport and the client port, to which this class passes the addresses. Called before the first duty cycle. */
-    void connect(final Transport transport, final ClientPort clients, final RaftStatus raft) {
-        ports = new Ports(transport, new AnnouncementPublisher(transport, Replica.GROUP_ID), clients, raft);
+    void connect(final Transport transport, final ClientPort clients) {
+        ports = new Ports(transport, new AnnouncementPublisher(transport, Replica.GROUP_ID), clients);
         update();
     }
 
@@ -127,6 +121,16 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     /** Returns the labels by node id. A new label appears with the next tick. Any thread may call this. */
     public Map<Integer, String> labels() {
         return labels;
+    }
+
+    @Override
+    public void onMembership(final @Nullable Membership before, final @Nullable Membership now) {
+        groups.replace(before, now);
+    }
+
+    @Override
+    public boolean hasGroups() {
+        return hasGroups;
     }
 
     @Override
@@ -154,8 +158,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         while (!newLabels.isEmpty()) {
             book.merge(newLabels.remove());
         }
-        boolean isChanged =
-                hasNewGuest || !open.raft().membership().equals(membership) || book.changeCount() != storedChange;
+        boolean isChanged = hasNewGuest || !groups.get().equals(roster) || book.changeCount() != storedChange;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
@@ -174,7 +177,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     }
 
     private void tell(final AnnouncementPublisher publisher, final Peer peer, final boolean knowsLabels) {
-        if (book.toPassOn(membership::contains).stream()
+        if (book.toPassOn(roster::contains).stream()
                 .map(each -> knowsLabels || !AddressBook.isLabel(each)
                         ? each
                         : new Announcement(each.nodeId(), each.generation(), AddressBook.UNKNOWN))
@@ -202,11 +205,11 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private void update() {
         final Ports open = Objects.requireNonNull(ports);
         hasNewGuest = false;
-        if (!open.raft().membership().equals(membership)) {
-            membership = open.raft().membership();
+        if (!groups.get().equals(roster)) {
+            roster = groups.get();
             peers.forEach(peer -> peer.toldChange = UNTOLD);
         }
-        IntStream.of(membership.learners()).forEach(book::reserve);
+        roster.learners().forEach(book::reserve);
         book.nodeIds().filter(this::isRegular).forEach(this::admit);
         peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));
         final List<Member> before = known;
@@ -229,10 +232,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         if (own != null && own.address().equals(config.self().address())) {
             open.transport().introduce(own);
         }
-        open.clients().setMembers(clientAddresses(now, membership), membership::contains);
-        onMembers.accept(now.stream()
-                .filter(member -> membership.contains(member.nodeId()))
-                .toList());
+        open.clients().setMembers(clientAddresses(now), nodeId -> hasGroups || roster.contains(nodeId));
         if (storedChange != book.changeCount()) {
             storedChange = book.changeCount();
             file.write(book.announcements());
@@ -240,11 +240,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     }
 
     /** Returns the addresses by node id, with an empty text for a member whose address is not known. */
-    private static Map<Integer, String> clientAddresses(final List<Member> nodes, final Membership membership) {
+    private Map<Integer, String> clientAddresses(final List<Member> nodes) {
         final Map<Integer, String> addresses = new HashMap<>();
-        for (int slot = 0; slot < membership.memberCount(); slot++) {
-            addresses.put(membership.memberAt(slot), "");
-        }
+        roster.members().forEach(nodeId -> addresses.put(nodeId, ""));
         nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
         return addresses;
     }
@@ -254,9 +252,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
      * membership. All nodes in the address book are then regular peers, because each of them may be the leader.
      */
     private boolean isRegular(final int nodeId) {
-        return membership.contains(nodeId)
-                || MemberSettings.find(config.members(), nodeId) != null
-                || !membership.contains(config.nodeId());
+        return roster.contains(nodeId) || MemberSettings.find(config.members(), nodeId) != null || roster.isWaiting();
     }
 
     private void admit(final int nodeId) {

@@ -5,6 +5,8 @@ import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.monitoring.TimeHistogram;
 import java.util.function.ToIntFunction;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the requests of clients, and sends the answers.
@@ -15,10 +17,11 @@ import java.util.function.ToIntFunction;
  * <p>Threading: the consensus duty cycle.
  */
 final class ClientTraffic {
-    private final ClientPort port;
+    private final @Nullable ClientPort port;
+    private final @Nullable RequestQueues queues;
     private final IngressRing ingress;
     private final int batch;
-    private final TimeHistogram queueTimes = new TimeHistogram();
+    private final TimeHistogram queueTimes;
     private final ToIntFunction<IngressHandler> batchSource = this::takeBatch;
     /** The requests that are waiting arrived at this time or later. */
     private long waitingSinceNs;
@@ -26,8 +29,19 @@ final class ClientTraffic {
     private long cycleNs;
     private boolean hasBacklog;
 
-    /** @param batch maximum number of requests per cycle */
-    ClientTraffic(final ClientPort port, final IngressRing ingress, final int batch) {
+    /**
+     * @param port null on a loop without sockets
+     * @param queues null for a sole replica, whose requests wait in the ring
+     * @param batch maximum number of requests per cycle
+     */
+    ClientTraffic(
+            final @Nullable ClientPort port,
+            final IngressRing ingress,
+            final @Nullable RequestQueues queues,
+            final int batch,
+            final TimeHistogram queueTimes) {
+        this.queues = queues;
+        this.queueTimes = queueTimes;
         this.port = port;
         this.ingress = ingress;
         this.batch = batch;
@@ -37,33 +51,37 @@ final class ClientTraffic {
      * Reads the requests from clients that run in the same process as the node. Requests from other processes arrive through the selector.
      */
     int receive() {
-        return port.takeIn();
+        return port == null ? 0 : port.takeIn();
     }
 
     /** Returns whether another thread has submitted a request that is still waiting. */
     boolean isPending() {
-        return port.isPending();
+        return port != null && port.isPending();
     }
 
     /**
-     * Begins a cycle.
+     * Begins a cycle. Returns the amount of work.
      *
      * @param wasIdle whether the node was idle before this cycle; new requests then had no waiting time
      */
-    void beginCycle(final long nowNs, final boolean wasIdle) {
+    int beginCycle(final long nowNs, final boolean wasIdle) {
         if (wasIdle && !hasBacklog) {
             waitingSinceNs = nowNs;
         }
         cycleNs = nowNs;
+        return queues == null ? 0 : measure(queues.takeIn());
     }
 
     /** Passes a batch of client requests to a replica. Returns the amount of work. */
     int submit(final Slot slot, final long nowNs) {
-        return slot.replica().submit(batchSource, nowNs);
+        return queues == null ? slot.replica().submit(batchSource, nowNs) : queues.submit(slot, nowNs);
     }
 
     private int takeBatch(final IngressHandler requests) {
-        final int taken = ingress.poll(requests, batch);
+        return measure(ingress.poll(requests, batch));
+    }
+
+    private int measure(final int taken) {
         if (taken > 0) {
             queueTimes.record(cycleNs - waitingSinceNs, taken);
         }
@@ -74,18 +92,13 @@ final class ClientTraffic {
         return taken;
     }
 
-    /** Returns a histogram of how long requests waited until the core accepted them. */
-    TimeHistogram queueTimes() {
-        return queueTimes;
-    }
-
     /** Sends the waiting answers. */
     int answer(final long nowNs) {
-        return port.doWork(nowNs);
+        return port == null ? 0 : port.doWork(nowNs);
     }
 
     /** Disconnects the clients, so that they look for another node. */
     void close() {
-        port.close();
+        CloseHelper.close(port);
     }
 }

@@ -7,7 +7,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.FlightEvents;
-import io.balsa.node.replica.Replica;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -19,9 +18,11 @@ import org.agrona.concurrent.NanoClock;
  * <p>Threading: the consensus duty cycle.
  */
 final class DiskWork {
+    private static final int STALL_VISITS_PER_TICK = 128;
+
     private final int nodeId;
     private final NanoClock clock;
-    private final Replica replica;
+    private final Replicas replicas;
     private final LoopStorage storage;
     private final LoopStorage.Listener listener;
     private final LogSyncAgent sync;
@@ -29,19 +30,20 @@ final class DiskWork {
     private final long syncStallNs;
     private final boolean worksInline;
     private long slowSyncNs;
+    private int stalledTicks;
 
     /** @param otherWork all disk work except syncs */
     DiskWork(
             final NodeConfig config,
             final NanoClock clock,
-            final Replica replica,
+            final Replicas replicas,
             final LoopStorage storage,
             final Agent otherWork) {
         nodeId = config.nodeId();
         this.clock = clock;
-        this.replica = replica;
+        this.replicas = replicas;
         this.storage = storage;
-        listener = (groupId, sequence) -> replica.onPersisted(sequence);
+        listener = replicas::onPersisted;
         sync = storage.sync();
         this.otherWork = otherWork;
         syncStallNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS));
@@ -92,7 +94,11 @@ final class DiskWork {
 
     private void checkSyncTime(final long forNs) {
         if (syncStallNs > 0 && forNs > syncStallNs) {
-            replica.onSyncStalled(forNs);
+            // A visit to all replicas is too slow for every tick.
+            if (++stalledTicks * STALL_VISITS_PER_TICK >= replicas.size()) {
+                stalledTicks = 0;
+                replicas.forEach(replica -> replica.onSyncStalled(forNs));
+            }
         }
     }
 
@@ -110,9 +116,8 @@ final class DiskWork {
         return work;
     }
 
-    /** Shows the counts of syncs to other threads. */
-    void publish() {
-        replica.parts().status().update(sync);
+    LogSyncAgent sync() {
+        return sync;
     }
 
     private int doWork() {

@@ -8,7 +8,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only loop of a host. {@link #cycle} shows the order of the steps.
+ * The work of a {@link Loop}. {@link #cycle} shows the order of the steps.
  *
  * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
  * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
@@ -19,7 +19,7 @@ public final class DutyCycle implements Agent {
     private final CyclePace pace;
     private final HostRest rest;
     private final Transport peers;
-    private final AddressExchange addresses;
+    private final Chores chores;
     private final ClientTraffic clients;
     private final DiskWork disk;
     private final Replicas replicas;
@@ -31,19 +31,19 @@ public final class DutyCycle implements Agent {
             final CyclePace pace,
             final HostRest rest,
             final Transport peers,
-            final AddressExchange addresses,
+            final Chores chores,
             final ClientTraffic clients,
             final DiskWork disk,
             final Replicas replicas) {
         this.pace = pace;
         this.rest = rest;
         this.peers = peers;
-        this.addresses = addresses;
+        this.chores = chores;
         this.clients = clients;
         this.disk = disk;
         this.replicas = replicas;
         pace.allowSleep(rest::quietTicks, tickNs -> tick(tickNs, 0));
-        isPending = () -> disk.isPending() || clients.isPending() || replicas.isPending();
+        isPending = () -> disk.isPending() || clients.isPending() || replicas.isPending() || chores.isPending();
     }
 
     @Override
@@ -57,12 +57,16 @@ public final class DutyCycle implements Agent {
         if (reason != null) {
             throw new AgentTerminationException(reason);
         }
+        int workCount = 0;
+        chores.enter();
         try {
-            final int workCount = cycle();
+            workCount = cycle();
             pace.endCycle(workCount);
             return workCount;
         } catch (final RuntimeException | Error e) {
             throw new AgentTerminationException(e);
+        } finally {
+            chores.leave(workCount);
         }
     }
 
@@ -70,9 +74,10 @@ public final class DutyCycle implements Agent {
         // Inputs
         int work = pace.takeInArrivals(isPending, replicas.drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
+        work += chores.doWork();
         work += replicas.takeInApplied();
         work += peers.doWork(nowNs);
-        clients.beginCycle(nowNs, pace.wasIdle());
+        work += clients.beginCycle(nowNs, pace.wasIdle());
         work += rest.endOn(replicas.submit(clients, nowNs), nowNs);
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
@@ -89,9 +94,8 @@ public final class DutyCycle implements Agent {
         work += clients.answer(nowNs);
         replicas.onAnswersSent();
         work += rest.endOn(disk.doWorkInline(), nowNs);
-        replicas.endTurns(nowNs);
+        replicas.endTurns(nowNs, disk.sync());
         peers.flush();
-        disk.publish();
         return work;
     }
 
@@ -105,7 +109,7 @@ public final class DutyCycle implements Agent {
 
     private void tick(final long nowNs, final long missedTicks) {
         replicas.tick(nowNs, missedTicks);
-        addresses.tick();
+        chores.tick(nowNs);
         disk.tick(nowNs);
     }
 
@@ -119,6 +123,7 @@ public final class DutyCycle implements Agent {
         replicas.forEach(Replica::close);
         clients.close();
         disk.close();
+        chores.close();
     }
 
     /**
@@ -140,7 +145,7 @@ public final class DutyCycle implements Agent {
      * arrives earlier.
      */
     public long beginSleep() {
-        return Math.min(pace.beginSleep(), replicas.drainDueInNs());
+        return chores.isPending() ? 0 : Math.min(pace.beginSleep(), replicas.drainDueInNs());
     }
 
     /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */

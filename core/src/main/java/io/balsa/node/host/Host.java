@@ -3,19 +3,14 @@ package io.balsa.node.host;
 import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyThread;
+import io.balsa.apply.call.RunningCall;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
-import io.balsa.client.IngressRing;
 import io.balsa.client.StatusSource;
-import io.balsa.consensus.RaftConfig;
-import io.balsa.consensus.membership.Membership;
-import io.balsa.log.directory.LogOrigin;
-import io.balsa.log.directory.NodeStorage;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
-import io.balsa.log.segment.SegmentAgent;
-import io.balsa.monitoring.Metric;
-import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
@@ -24,178 +19,139 @@ import io.balsa.node.Arrivals;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.NodeStatus;
-import io.balsa.node.StageFile;
-import io.balsa.node.events.NodeEvents;
-import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
-import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotThread;
-import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
-import io.balsa.statemachine.DiskStateMachine;
-import io.balsa.statemachine.StateMachine;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.agrona.CloseHelper;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns what a node has once, whatever its groups: the data directory, sockets, rings, addresses, the sync and the only loop. The host opens
- * them in the order of their dependencies, and closes them in the reverse order.
+ * Owns what a node has once, whatever its groups: sockets, addresses, the egress ring, the threads for snapshots and state machines, and
+ * the {@link Loop}s. {@link SoleGroup} fills a host for a {@code RaftNode}, and {@link GroupHost} for a {@code RaftHost}.
  *
  * <p>Threading: one owner. {@link HostRunner} gives the agents their threads.
  */
 public final class Host implements AutoCloseable {
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    /** An agent, and how its thread waits. */
+    record Worker(Agent agent, ParkUntil idleStrategy) {}
+
     private final NetworkCounters networkCounters = new NetworkCounters();
+    private final List<Loop> loops = new ArrayList<>();
+    private final List<Agent> diskWork = new ArrayList<>();
+    private final List<BlockedCalls> watches = new ArrayList<>();
     private final Environment environment;
     private final NodeConfig config;
-    private final StageRecorder stageTimes;
-    private final NodeRecovery recovery;
-    private final NodeArchive archive;
-    private final Agent diskAgent;
-    private final NodeStatus status;
-    private final Arrivals arrivals;
+    private final Resources resources;
+    private final StorageIdentity identity;
     private final AddressExchange addresses;
-    private final SegmentAgent segmentAgent;
-    private final LogSyncAgent syncAgent;
-    private final IdleStrategy syncIdleStrategy;
-    private final ApplyMemory applyMemory;
-    private final @Nullable ApplyPool applyPool;
-    private final @Nullable ApplyThread applyThread;
     private final SnapshotThread snapshotThread;
-    private final ClientPort clientPort;
-    private final Replicas replicas;
-    private final Replica replica;
-    private final DutyCycle dutyCycle;
-    private final BlockedCalls blockedCalls;
-    private final List<Metric> metrics;
+    private final ApplyMemory firstMemory;
+    private final @Nullable ApplyPool applyPool;
+    private final @Nullable Worker groupWorker;
+    private final EgressRing replies;
+    private final long gatewayId;
+    private @Nullable ClientPort clientPort;
 
-    /**
-     * Recovers the replica and opens the ports. The host closes the environment and the service, even if this fails.
-     *
-     * @param view creates the status that applications see
-     */
-    public Host(
+    /** @param groupWorker opens and closes groups; null for a host without groups */
+    Host(
             final Environment environment,
             final NodeConfig config,
-            final StateMachine service,
-            final Function<PublishedStatus, NodeStatus> view) {
+            final Resources resources,
+            final StorageIdentity identity,
+            final int applyThreads,
+            final @Nullable Worker groupWorker) {
         this.environment = environment;
         this.config = config;
-        opened.push(service);
-        opened.push(environment);
-        try {
-            final NanoClock clock = environment.clock();
-            final PublishedStatus published = new PublishedStatus(config, clock);
-            status = view.apply(published);
-            stageTimes = StageRecorder.of(config, clock);
-            arrivals = environment.arrivals();
-            replicas = new Replicas(config, clock, arrivals::wakeUp);
-            snapshotThread = new SnapshotThread(
-                    PartSettings.snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), clock, false);
-            applyMemory = PartSettings.applyMemory(config, false);
-            applyPool = PartSettings.hasApplyThread(config, service)
-                    ? new ApplyPool(applyMemory, 1, config.getInt(NodeSetting.MAX_COMMAND_BYTES))
-                    : null;
-            applyThread = applyPool == null ? null : applyPool.threads().get(0);
-
-            final NodeStorage storage = closing(HostFiles.openNode(environment, config, this::onSynced));
-            recovery = NodeRecovery.open(environment.disk(), config, storage);
-            NodeEvents.recovered(
-                    config,
-                    storage.state().term(),
-                    storage.log().firstIndex(),
-                    storage.log().lastIndex());
-            openState(service);
-            final AddressFile addressFile = new AddressFile(config, environment.disk(), clock, recovery.identity());
-            addresses = new AddressExchange(config, recovery.membership(), addressFile, published::onMembers);
-            segmentAgent = new SegmentAgent(storage.files(), clock);
-            syncAgent = storage.sync();
-            syncIdleStrategy = spinningBefore(syncAgent.idleStrategy());
-
-            final RaftConfig raftConfig = PartSettings.raftConfig(config, environment);
-            final LogOrigin origin = recovery.openOrigin(
-                    PartSettings.uses(config, Feature.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
-            final HostServices services = newServices();
-            final Slot slot = replicas.newSlot();
-            final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, Membership.ofVoters(config.firstMembers()), slot);
-            final ReplicaParts parts =
-                    new ReplicaParts(config, seat, raftConfig, recovery, origin, service, published, services);
-            opened.push(parts.apply()::closeTimers);
-            archive = closing(new NodeArchive(
-                    environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
-            diskAgent = newDiskAgent(parts, addressFile);
-
-            final Transport transport = openTransport(parts);
-            final IngressRing ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
-            clientPort = openClientPort(parts, services, ingress);
-            addresses.connect(transport, clientPort, parts.raft().status());
-            replica = new Replica(parts, services, transport);
-            replicas.add(slot, replica);
-            opened.push(replica::closeTurns);
-            clientPort.guardSessions(replica.sessionOwners());
-            parts.apply().users().useConnections(clientPort::userOf);
-
-            final ClientTraffic clients =
-                    new ClientTraffic(clientPort, ingress, config.getInt(NodeSetting.INGRESS_BATCH));
-            final DiskWork disk = new DiskWork(config, clock, replica, storage, diskAgent);
-            blockedCalls = new BlockedCalls(
-                    config.nodeId(),
-                    clock,
-                    parts.apply().runningCall(),
-                    applyThread == null ? clientPort::tellBusy : null);
-            dutyCycle = newDutyCycle(transport, clients, disk);
-            metrics = newMetrics(parts, clients);
-            closing(environment.openMonitoringPort(
-                    config,
-                    new NodePages(
-                                    config,
-                                    published,
-                                    blockedCalls,
-                                    parts.apply()::unansweredTicks,
-                                    dutyCycle::stopReason,
-                                    metrics)
-                            .all()));
-        } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(opened);
-            throw e;
-        }
+        this.resources = resources;
+        this.identity = identity;
+        this.groupWorker = groupWorker;
+        final boolean hasGroups = groupWorker != null;
+        final AddressFile addressFile = new AddressFile(config, environment.disk(), environment.clock(), identity);
+        addresses = new AddressExchange(config, addressFile, hasGroups);
+        snapshotThread = new SnapshotThread(
+                PartSettings.snapshotPolicy(config),
+                config.get(NodeSetting.SNAPSHOT_SEND_BYTES),
+                environment.clock(),
+                hasGroups);
+        firstMemory = PartSettings.applyMemory(config, hasGroups);
+        applyPool = applyThreads == 0
+                ? null
+                : new ApplyPool(firstMemory, applyThreads, config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+        replies = new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES));
+        gatewayId = environment.nextRandom();
+        diskWork.addAll(List.of(snapshotThread, addressFile));
     }
 
-    private DutyCycle newDutyCycle(final Transport peers, final ClientTraffic clients, final DiskWork disk) {
-        final NanoClock clock = environment.clock();
-        final List<ParkUntil> threads = new ArrayList<>(List.of(
-                syncAgent.idleStrategy(),
-                segmentAgent.idleStrategy(),
-                snapshotThread.idleStrategy(),
-                blockedCalls.idleStrategy()));
-        if (applyThread != null) {
-            threads.add(applyThread.idleStrategy());
+    Loop addLoop(final Doorbell bell, final LoopStorage storage) {
+        final Replicas replicas = new Replicas(config, environment.clock(), bell.arrivals()::wakeUp);
+        final HostServices services = new HostServices(
+                groupWorker != null,
+                replicas,
+                environment.clock(),
+                environment::timeMs,
+                replies,
+                gatewayId,
+                snapshotThread,
+                addresses,
+                networkCounters,
+                StageRecorder.of(config, environment.clock()),
+                loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true),
+                applyPool);
+        final Loop loop = new Loop(config, services, replicas, storage, bell);
+        loops.add(loop);
+        if (!PartSettings.hasDiskThreads(config)) {
+            diskWork.add(loop.segmentAgent());
         }
-        final HostRest rest = new HostRest(config, clock.nanoTime(), replicas, threads.toArray(ParkUntil[]::new));
-        return new DutyCycle(new CyclePace(config, clock, arrivals), rest, peers, addresses, clients, disk, replicas);
+        return loop;
     }
 
-    private void openState(final StateMachine service) {
-        if (service instanceof DiskStateMachine machine && !config.isOn(NodeSetting.WITNESS)) {
-            // Close the files of the state while the data directory is still locked.
-            opened.remove(service);
-            opened.push(service);
-            recovery.openState(machine, environment.disk());
+    /** Closes a resource with the host. */
+    <T extends AutoCloseable> T closing(final T resource) {
+        return resources.add(resource);
+    }
+
+    void addDiskWork(final Agent agent) {
+        diskWork.add(agent);
+    }
+
+    /** Lets the watch thread report the slow calls of one thread; see {@link BlockedCalls}. */
+    BlockedCalls watch(final RunningCall call, final @Nullable LongConsumer tellBusy) {
+        final BlockedCalls watch = new BlockedCalls(config.nodeId(), environment.clock(), call, tellBusy);
+        watches.add(watch);
+        return watch;
+    }
+
+    Transport openTransport(final FrameHandler handler) {
+        final NodeIdentity self = new NodeIdentity(config.clusterId(), config.nodeId(), identity.incarnation());
+        return resources.add(environment.openTransport(
+                config, self, handler, PartSettings.maxMessageLength(config), networkCounters));
+    }
+
+    ClientPort openClientPort(final StatusSource status) {
+        clientPort = resources.add(
+                environment.openClientPort(config, gatewayId, loops.get(0).ingress(), replies, status));
+        return clientPort;
+    }
+
+    /** Creates the duty cycle of a loop. All disk work and a watch must have been added. */
+    void connect(final Loop loop, final Transport peers, final ClientTraffic clients, final Chores chores) {
+        final List<ParkUntil> shared = new ArrayList<>();
+        // A thread that serves several loops must not rest when only one of them does.
+        if (loops.size() == 1) {
+            shared.addAll(List.of(snapshotThread.idleStrategy(), watchWorker().idleStrategy()));
+            applyThreads().forEach(thread -> shared.add(thread.idleStrategy()));
         }
+        loop.connect(peers, clients, chores, diskWorker().agent(), shared);
     }
 
     /** Returns a strategy that spins for {@code idle.spin.us} before it parks. */
@@ -204,150 +160,89 @@ public final class Host implements AutoCloseable {
         return new SpinningIdle(environment.clock(), spinNs, park);
     }
 
-    private HostServices newServices() {
-        return new HostServices(
-                false,
-                replicas,
+    /** Only for a host without groups. */
+    AdaptiveSync newAdaptiveSync() {
+        final ReplicaParts parts = Objects.requireNonNull(
+                        loops.get(0).replicas().get(Replica.GROUP_ID))
+                .parts();
+        return new AdaptiveSync(
+                dutyCycle(),
+                syncAgent(),
+                spinningBefore(syncAgent().idleStrategy()),
                 environment.clock(),
-                environment::timeMs,
-                new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES)),
-                environment.nextRandom(),
-                snapshotThread,
-                addresses,
-                networkCounters,
-                stageTimes,
-                applyMemory,
-                applyPool);
-    }
-
-    private Transport openTransport(final ReplicaParts parts) {
-        final NodeIdentity identity = new NodeIdentity(
-                config.clusterId(), config.nodeId(), recovery.identity().incarnation());
-        final FrameHandler dispatcher = parts.newDispatcher(addresses, networkCounters);
-        final Transport transport = closing(environment.openTransport(
-                config, identity, dispatcher, PartSettings.maxMessageLength(config), networkCounters));
-        return parts.peerOrigins().guard(transport, Replica.GROUP_ID, parts.codecs());
-    }
-
-    private ClientPort openClientPort(
-            final ReplicaParts parts, final HostServices services, final IngressRing ingress) {
-        final StatusSource replies = new StatusReplies(parts, services, status, syncAgent, () -> clientPort.counters());
-        return closing(environment.openClientPort(config, services.gatewayId(), ingress, services.replies(), replies));
-    }
-
-    private Agent newDiskAgent(final ReplicaParts parts, final AddressFile addressFile) {
-        final List<Agent> agents = new ArrayList<>(List.of(snapshotThread, parts.peerIndexes(), addressFile, archive));
-        if (!PartSettings.hasDiskThreads(config)) {
-            agents.add(segmentAgent);
-        }
-        if (stageTimes.isOn()) {
-            agents.add(closing(StageFileWriter.create(
-                    environment.disk(),
-                    config.dataDirectory().resolve(StageFile.NAME),
-                    recovery.identity(),
-                    stageTimes)));
-        }
-        return new CompositeAgent(agents);
-    }
-
-    private List<Metric> newMetrics(final ReplicaParts parts, final ClientTraffic traffic) {
-        return NodeMetrics.of(
-                status,
-                parts.counters(),
-                clientPort.counters(),
-                networkCounters,
-                parts.apply(),
-                syncAgent,
-                stageTimes.times(),
-                traffic,
-                blockedCalls,
-                archive,
-                environment.disk().freeBytes(config.dataDirectory()));
-    }
-
-    /** Called on a thread that syncs the log. */
-    private void onSynced() {
-        arrivals.wakeUp();
-        segmentAgent.wake();
-    }
-
-    private <T extends AutoCloseable> T closing(final T resource) {
-        opened.push(resource);
-        return resource;
+                parts.apply()::queryCount,
+                parts.raft()::isLeader);
     }
 
     /** Closes all parts, newest first. The log is synced before it is closed, unless it has failed. */
     @Override
     public void close() {
-        CloseHelper.closeAll(opened);
-        opened.clear();
+        resources.close();
     }
 
     /** Returns the agent for all disk work except syncs. It also prepares the next log segment, unless a separate thread does that. */
-    Agent diskAgent() {
-        return diskAgent;
+    Worker diskWorker() {
+        return new Worker(new CompositeAgent(diskWork), snapshotThread.idleStrategy());
     }
 
-    public NodeStatus status() {
-        return status;
+    Worker watchWorker() {
+        return new Worker(new CompositeAgent(watches), watches.get(0).idleStrategy());
+    }
+
+    @Nullable
+    Worker groupWorker() {
+        return groupWorker;
+    }
+
+    List<BlockedCalls> watches() {
+        return watches;
+    }
+
+    List<ApplyThread> applyThreads() {
+        return applyPool == null ? List.of() : applyPool.threads();
+    }
+
+    /** Returns the first apply thread, or null if all state machines run in the duty cycle. */
+    public @Nullable ApplyThread applyThread() {
+        return applyPool == null ? null : applyPool.threads().get(0);
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    NodeConfig config() {
+        return config;
+    }
+
+    NetworkCounters networkCounters() {
+        return networkCounters;
+    }
+
+    /** Returns the loops. The first one owns the sockets. */
+    public List<Loop> loops() {
+        return loops;
     }
 
     public Arrivals arrivals() {
-        return arrivals;
+        return environment.arrivals();
     }
 
     public AddressExchange addresses() {
         return addresses;
     }
 
-    /** Returns null if the state machine runs in the duty cycle. */
-    public @Nullable ApplyThread applyThread() {
-        return applyThread;
-    }
-
-    SnapshotThread snapshotThread() {
-        return snapshotThread;
-    }
-
-    SegmentAgent segmentAgent() {
-        return segmentAgent;
-    }
-
-    public LogSyncAgent syncAgent() {
-        return syncAgent;
-    }
-
-    AdaptiveSync newAdaptiveSync() {
-        return new AdaptiveSync(
-                dutyCycle,
-                syncAgent,
-                syncIdleStrategy,
-                environment.clock(),
-                replica.parts().apply()::queryCount,
-                replica.parts().raft()::isLeader);
-    }
-
-    IdleStrategy syncIdleStrategy() {
-        return syncIdleStrategy;
-    }
-
     public ClientPort clientPort() {
-        return clientPort;
+        return Objects.requireNonNull(clientPort);
     }
 
-    public Replica replica() {
-        return replica;
+    /** Returns the sync of the first loop. */
+    public LogSyncAgent syncAgent() {
+        return loops.get(0).syncAgent();
     }
 
+    /** Returns the duty cycle of the first loop. */
     public DutyCycle dutyCycle() {
-        return dutyCycle;
-    }
-
-    BlockedCalls blockedCalls() {
-        return blockedCalls;
-    }
-
-    public List<Metric> metrics() {
-        return metrics;
+        return loops.get(0).dutyCycle();
     }
 }

@@ -6,15 +6,22 @@ import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.NodeEvents;
-import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.settings.PartSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +39,8 @@ public final class HostRunner implements AutoCloseable {
     /** With this timeout, closing never interrupts a thread. An interrupt would close the file that the thread writes or syncs. */
     private static final int NO_TIMEOUT = 0;
 
+    private record Job(String name, AgentRunner runner, int timeoutMs) {}
+
     private final NodeConfig config;
     private final Host host;
     private final Runnable closeClient;
@@ -39,11 +48,11 @@ public final class HostRunner implements AutoCloseable {
     private final HostThreads threads;
     private final @Nullable AdaptiveSync adaptiveSync;
     private final @Nullable AgentRunner dutyCycle;
-    private final @Nullable AgentRunner syncCycle;
-    private final @Nullable AgentRunner segmentCycle;
-    private final @Nullable AgentRunner snapshotCycle;
-    private final @Nullable AgentRunner watchCycle;
-    private final @Nullable AgentRunner applyCycle;
+    private final @Nullable AgentRunner adaptiveCycle;
+    /** The agents with threads, in the order in which they start. They stop in the reverse order. */
+    private final List<Job> jobs = new ArrayList<>();
+
+    private final Supplier<List<ReplicaParts>> departing;
     private final @Nullable InvokedAgents invokedAgents;
     private final Object closeLock = new Object();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -53,46 +62,76 @@ public final class HostRunner implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /** @param closeClient closes the node's own client, which must end before the host */
+    /**
+     * @param closeClient closes the node's own client, which must end before the host
+     * @param departing returns the replicas that must prepare for a graceful stop
+     */
     public HostRunner(
             final NodeConfig config,
             final Host host,
             final FatalErrorPolicy fatalErrors,
             final HostThreads threads,
-            final Runnable closeClient) {
+            final Runnable closeClient,
+            final Supplier<List<ReplicaParts>> departing) {
+        this.departing = departing;
         this.config = config;
         this.host = host;
         this.fatalErrors = fatalErrors;
         this.threads = threads;
         this.closeClient = closeClient;
         final boolean threaded = config.threadingMode() != ThreadingMode.INVOKER;
-        final boolean ownDiskThreads = PartSettings.hasDiskThreads(config);
-        if (config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC && config.syncPolicy() != SyncPolicy.NEVER) {
-            adaptiveSync = host.newAdaptiveSync();
-            dutyCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, adaptiveSync.mainAgent());
-            syncCycle = new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, adaptiveSync.syncAgent());
-        } else {
-            adaptiveSync = null;
-            dutyCycle =
-                    threaded ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, host.dutyCycle()) : null;
-            syncCycle = ownDiskThreads
-                    ? new AgentRunner(host.syncIdleStrategy(), this::onError, null, host.syncAgent())
-                    : null;
+        final boolean isAdaptive =
+                config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC && config.syncPolicy() != SyncPolicy.NEVER;
+        adaptiveSync = isAdaptive ? host.newAdaptiveSync() : null;
+        if (PartSettings.hasDiskThreads(config)) {
+            addDiskJobs(isAdaptive);
         }
-        segmentCycle = ownDiskThreads
-                ? new AgentRunner(host.segmentAgent().idleStrategy(), this::onError, null, host.segmentAgent())
-                : null;
-        snapshotCycle = ownDiskThreads
-                ? new AgentRunner(host.snapshotThread().idleStrategy(), this::onSnapshotError, null, host.diskAgent())
-                : null;
-        watchCycle = threaded
-                ? new AgentRunner(host.blockedCalls().idleStrategy(), this::onError, null, host.blockedCalls())
-                : null;
-        final ApplyThread apply = host.applyThread();
-        applyCycle = threaded && apply != null
-                ? new AgentRunner(host.spinningBefore(apply.idleStrategy()), this::onError, null, apply)
-                : null;
+        adaptiveCycle = adaptiveSync == null ? null : add("sync-", NoOpIdleStrategy.INSTANCE, adaptiveSync.syncAgent());
+        dutyCycle = threaded ? addCycles(adaptiveSync == null ? host.dutyCycle() : adaptiveSync.mainAgent()) : null;
         invokedAgents = threaded ? null : new InvokedAgents(host, this::onError, this::onSnapshotError);
+    }
+
+    private void addDiskJobs(final boolean isAdaptive) {
+        addInterruptible("snapshot-", host.diskWorker());
+        addInterruptible("groups-", host.groupWorker());
+        for (final Loop loop : host.loops()) {
+            add("segment-", loop.segmentAgent().idleStrategy(), loop.segmentAgent());
+            if (!isAdaptive) {
+                add("sync-", host.spinningBefore(loop.syncAgent().idleStrategy()), loop.syncAgent());
+            }
+        }
+    }
+
+    /** Adds the agents that call the service or watch it. Returns the runner of the first loop. */
+    private AgentRunner addCycles(final Agent firstLoop) {
+        final Host.Worker watch = host.watchWorker();
+        add("watch-", watch.idleStrategy(), watch.agent());
+        for (final ApplyThread apply : host.applyThreads()) {
+            add("apply-", host.spinningBefore(apply.idleStrategy()), apply);
+        }
+        final AgentRunner first = add("", NoOpIdleStrategy.INSTANCE, firstLoop);
+        for (int loop = 1; loop < host.loops().size(); loop++) {
+            add(
+                    "loop" + loop + "-",
+                    NoOpIdleStrategy.INSTANCE,
+                    host.loops().get(loop).dutyCycle());
+        }
+        return first;
+    }
+
+    private AgentRunner add(final String name, final IdleStrategy idleStrategy, final Agent agent) {
+        final AgentRunner runner = new AgentRunner(idleStrategy, this::onError, null, agent);
+        jobs.add(new Job(name, runner, NO_TIMEOUT));
+        return runner;
+    }
+
+    private void addInterruptible(final String name, final Host.@Nullable Worker worker) {
+        if (worker != null) {
+            jobs.add(new Job(
+                    name,
+                    new AgentRunner(worker.idleStrategy(), this::onSnapshotError, null, worker.agent()),
+                    SNAPSHOT_TIMEOUT_MS));
+        }
     }
 
     /** Returns the node's agents, so that the caller can run each of them itself. Only for the threading mode INVOKER. */
@@ -181,12 +220,9 @@ public final class HostRunner implements AutoCloseable {
         if (dutyCycle != null && failure.get() == null) {
             depart();
         }
-        HostThreads.stop(dutyCycle, NO_TIMEOUT);
-        HostThreads.stop(applyCycle, NO_TIMEOUT);
-        HostThreads.stop(watchCycle, NO_TIMEOUT);
-        HostThreads.stop(syncCycle, NO_TIMEOUT);
-        HostThreads.stop(segmentCycle, NO_TIMEOUT);
-        HostThreads.stop(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
+        for (int i = jobs.size() - 1; i >= 0; i--) {
+            HostThreads.stop(jobs.get(i).runner(), jobs.get(i).timeoutMs());
+        }
         CloseHelper.close(invokedAgents);
         host.close();
         NodeEvents.closed(config.nodeId());
@@ -205,22 +241,13 @@ public final class HostRunner implements AutoCloseable {
     }
 
     private void startAgents() {
-        start(syncCycle, "balsa-sync-");
-        start(segmentCycle, "balsa-segment-");
-        start(snapshotCycle, "balsa-snapshot-");
-        start(applyCycle, "balsa-apply-");
-        start(watchCycle, "balsa-watch-");
-        start(dutyCycle, "balsa-");
-        if (invokedAgents != null) {
-            invokedAgents.start();
-        }
-    }
-
-    private void start(final @Nullable AgentRunner runner, final String name) {
-        if (runner != null) {
-            final Thread thread = threads.create(() -> run(runner), name);
+        for (final Job job : jobs) {
+            final Thread thread = threads.create(() -> run(job.runner()), "balsa-" + job.name());
             threads.onAgentThread(thread);
             thread.start();
+        }
+        if (invokedAgents != null) {
+            invokedAgents.start();
         }
     }
 
@@ -231,7 +258,7 @@ public final class HostRunner implements AutoCloseable {
                     + Thread.currentThread().getName() + "; use close() to stop a node"));
         }
         final boolean hasCycleMoved = adaptiveSync != null && adaptiveSync.hasEndedOnSyncThread();
-        if (runner == (hasCycleMoved ? syncCycle : dutyCycle) && failure.get() != null) {
+        if (runner == (hasCycleMoved ? adaptiveCycle : dutyCycle) && failure.get() != null) {
             tellFailureOnAnotherThread();
         }
     }
@@ -258,11 +285,18 @@ public final class HostRunner implements AutoCloseable {
     }
 
     private void depart() {
-        final GracefulStop stop = host.replica().parts().gracefulStop();
-        stop.ask();
-        host.arrivals().wakeUp();
+        final List<ReplicaParts> replicas = departing.get();
+        for (final ReplicaParts parts : replicas) {
+            parts.gracefulStop().ask();
+            parts.schedule().wakeUp();
+        }
+        final NanoClock clock = host.environment().clock();
+        final long startNs = clock.nanoTime();
         try {
-            stop.await(GRACEFUL_STOP_TIMEOUT_MS);
+            for (final ReplicaParts parts : replicas) {
+                parts.gracefulStop()
+                        .await(GRACEFUL_STOP_TIMEOUT_MS - TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs));
+            }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -283,8 +317,10 @@ public final class HostRunner implements AutoCloseable {
         final Throwable reason =
                 error instanceof AgentTerminationException && error.getCause() != null ? error.getCause() : error;
         if (failure.compareAndSet(null, reason)) {
-            host.dutyCycle().stop(reason);
-            host.arrivals().wakeUp();
+            for (final Loop loop : host.loops()) {
+                loop.dutyCycle().stop(reason);
+                loop.bell().ring();
+            }
             if (invokedAgents != null) {
                 invokedAgents.runOutsideCycle(this::tellFailure);
             }

@@ -1,11 +1,16 @@
 package io.balsa.node.host;
 
 import io.balsa.apply.ApplyThread;
+import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.CompositeAgent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +30,21 @@ public final class InvokedAgents implements AutoCloseable {
     private boolean isInCycle;
 
     InvokedAgents(final Host host, final ErrorHandler onError, final ErrorHandler onDiskError) {
-        consensus = new AgentInvoker(onError, null, host.dutyCycle());
-        sync = new AgentInvoker(onError, null, host.syncAgent());
-        disk = new AgentInvoker(onDiskError, null, host.diskAgent());
+        consensus = new AgentInvoker(onError, null, all(host.loops().stream().map(Loop::dutyCycle)));
+        sync = new AgentInvoker(onError, null, all(host.loops().stream().map(Loop::syncAgent)));
+        disk = new AgentInvoker(
+                onDiskError,
+                null,
+                all(Stream.of(host.diskWorker(), host.groupWorker())
+                        .filter(Objects::nonNull)
+                        .map(Host.Worker::agent)));
         final ApplyThread applyThread = host.applyThread();
         apply = applyThread == null ? null : new AgentInvoker(onError, null, applyThread);
+    }
+
+    private static Agent all(final Stream<Agent> agents) {
+        final List<Agent> list = agents.toList();
+        return list.size() == 1 ? list.get(0) : new CompositeAgent(list);
     }
 
     void start() {

@@ -1,23 +1,28 @@
 package io.balsa.node.host;
 
-import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ApplyThread;
+import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.Role;
-import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.status.NodeCounters;
-import io.balsa.node.status.ProgressTimes;
+import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Lists the metrics of a node, with their names and help texts. All exporters use this list.
@@ -29,30 +34,95 @@ final class NodeMetrics {
 
     private final List<Metric> all = new ArrayList<>();
 
-    private NodeMetrics() {}
+    private final Host host;
 
-    static List<Metric> of(
-            final NodeStatus status,
-            final NodeCounters counters,
-            final GatewayCounters clients,
-            final NetworkCounters peers,
-            final ApplyAgent apply,
-            final LogSyncAgent sync,
-            final ProgressTimes progress,
-            final ClientTraffic traffic,
-            final BlockedCalls blocked,
-            final NodeArchive archive,
-            final LongSupplier freeDiskBytes) {
-        final NodeMetrics metrics = new NodeMetrics();
-        metrics.addCluster(status, counters);
-        metrics.addRequests(apply, progress, traffic);
-        metrics.addService(apply, blocked);
-        metrics.addStorage(status, sync, freeDiskBytes);
+    private NodeMetrics(final Host host) {
+        this.host = host;
+    }
+
+    static List<Metric> ofNode(
+            final Host host, final NodeStatus status, final ReplicaParts parts, final NodeArchive archive) {
+        final NodeMetrics metrics = new NodeMetrics(host);
+        metrics.addCluster(status, parts.counters());
+        metrics.addRequests(parts.apply()::commandCount, parts.apply()::queryCount);
+        metrics.addService(parts.apply().exceptions()::totalCount);
+        metrics.addStorage();
+        metrics.addSnapshots(status);
         metrics.addArchive(archive);
-        metrics.addClients(clients);
-        metrics.addPeers(peers);
-        metrics.addProcess(status);
-        return List.copyOf(metrics.all);
+        return metrics.complete(status);
+    }
+
+    /** Returns the metrics of a host with groups. They are sums, so their number does not grow with the groups. */
+    static List<Metric> ofGroups(final Host host, final NodeStatus process, final Groups groups) {
+        final NodeMetrics metrics = new NodeMetrics(host);
+        final List<CallScratch> threads = Stream.concat(
+                        host.loops().stream()
+                                .map(loop -> loop.services().applyMemory().scratch()),
+                        host.applyThreads().stream().map(ApplyThread::scratch))
+                .toList();
+        metrics.addGroups(groups);
+        metrics.addRequests(sum(threads, CallScratch::commandCount), sum(threads, CallScratch::queryCount));
+        metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS));
+        metrics.addStorage();
+        return metrics.complete(process);
+    }
+
+    private List<Metric> complete(final NodeStatus process) {
+        addClients(host.clientPort().counters());
+        addPeers(host.networkCounters());
+        addProcess(process);
+        return List.copyOf(all);
+    }
+
+    private void addGroups(final Groups groups) {
+        gauge("balsa_groups", "Groups that have a replica on this host.", () -> groups.all()
+                .count());
+        gauge(
+                "balsa_groups_failed",
+                "Groups whose replica has stopped after an error. The event log says why.",
+                () -> groups.all().filter(group -> group.failure() != null).count());
+        gauge(
+                "balsa_groups_awake",
+                "Groups that do not rest, and so use processor time.",
+                sum(groups.loops(), GroupLoop::awakeCount));
+        count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
+        count(
+                "balsa_groups_without_leader",
+                "Groups of which this host is a member, but knows no leader.",
+                groups,
+                HostedGroup::lacksLeader);
+        count(
+                "balsa_groups_rejecting_writes",
+                "Groups that this host leads, and that reject writes because disks are full or broken.",
+                groups,
+                parts -> parts.status().rejectsWrites());
+        count(
+                "balsa_groups_state_differs",
+                "Groups in which the state of another member differs from that of this host.",
+                groups,
+                parts -> parts.counters().differentStates() > 0);
+        count(
+                "balsa_groups_snapshot_failed",
+                "Groups whose last snapshot has failed. The event log says why.",
+                groups,
+                parts -> parts.status().get(Figure.FAILED_SNAPSHOT_INDEX)
+                        > parts.status().get(Figure.SNAPSHOT_INDEX));
+        counter(
+                "balsa_group_elections_won_total",
+                "How often this host has become the leader of a group.",
+                () -> groups.total(Groups.Total.ELECTIONS));
+        counter(
+                "balsa_channels_shed_total",
+                "How often a client had to send its requests again, because too many were waiting for one group.",
+                sum(groups.loops(), GroupLoop::shedCount));
+    }
+
+    private void count(final String name, final String help, final Groups groups, final Predicate<ReplicaParts> test) {
+        gauge(name, help, () -> groups.running().filter(test).count());
+    }
+
+    private static <T> DoubleSupplier sum(final List<T> items, final ToLongFunction<T> value) {
+        return () -> items.stream().mapToLong(value).sum();
     }
 
     private void addCluster(final NodeStatus status, final NodeCounters counters) {
@@ -106,55 +176,74 @@ final class NodeMetrics {
                 () -> status.rejectsWrites() ? 1 : 0);
     }
 
-    private void addRequests(final ApplyAgent apply, final ProgressTimes progress, final ClientTraffic traffic) {
-        counter("balsa_commands_total", "Commands applied to the state machine of this node.", apply::commandCount);
-        counter("balsa_queries_total", "Queries answered by this node.", apply::queryCount);
+    private void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {
+        counter("balsa_commands_total", "Commands applied to the state machine of this node.", commands);
+        counter("balsa_queries_total", "Queries answered by this node.", queries);
         times(
                 "balsa_queue_seconds",
                 "Upper bound on the time that requests waited before this node processed them. High values mean that"
                         + " the node is overloaded, or that its thread is blocked, for example by garbage collection.",
-                traffic.queueTimes());
+                Loop::queueTimes);
         times(
                 "balsa_commit_seconds",
                 "Time from when the leader starts to process a command until a majority of the voters has stored it.",
-                progress.commitTimes());
+                loop -> loop.services().stageTimes().times().commitTimes());
         times(
                 "balsa_apply_seconds",
                 "Time from the commit of an entry until it is applied to the state machine, measured for one entry at a"
                         + " time. High values mean that the state machine is slow.",
-                progress.applyTimes());
+                loop -> loop.services().stageTimes().times().applyTimes());
     }
 
-    private void addService(final ApplyAgent apply, final BlockedCalls blocked) {
+    private void addService(final DoubleSupplier exceptions) {
         counter(
                 "balsa_apply_exceptions_total",
                 "Exceptions that the state machine has thrown for commands, timers and sessions. A rejected command counts"
                         + " only if another exception caused the rejection.",
-                apply.exceptions()::totalCount);
+                exceptions);
         gauge(
                 "balsa_blocked_seconds",
                 "Time for which the running call to the service has blocked this node, 0 if less than 0.1 seconds.",
-                () -> blocked.blockedNs() / NS_PER_SECOND);
+                () -> host.watches().stream()
+                                .mapToLong(BlockedCalls::blockedNs)
+                                .max()
+                                .orElse(0)
+                        / NS_PER_SECOND);
         for (final ServiceCall kind : ServiceCall.values()) {
             counter(
                     "balsa_blocked_" + kind.name().toLowerCase(Locale.ROOT) + "_seconds_total",
                     "Time for which calls of " + kind.methods()
                             + " have blocked this node. Only calls of more than 0.1 seconds count.",
-                    () -> blocked.totalNs(kind) / NS_PER_SECOND);
+                    () -> host.watches().stream()
+                                    .mapToLong(watch -> watch.totalNs(kind))
+                                    .sum()
+                            / NS_PER_SECOND);
         }
     }
 
-    private void addStorage(final NodeStatus status, final LogSyncAgent sync, final LongSupplier freeDiskBytes) {
+    private void addStorage() {
+        final LongSupplier freeDiskBytes =
+                host.environment().disk().freeBytes(host.config().dataDirectory());
         times(
                 "balsa_sync_seconds",
                 "Duration of one sync of the log to the disk. Each write waits for the syncs of a majority.",
-                sync.syncTimes());
-        gauge("balsa_log_bytes", "Size of all log files on the disk.", () -> status.logUsage()
-                .fileBytes());
+                loop -> loop.syncAgent().syncTimes());
+        gauge(
+                "balsa_log_bytes",
+                "Size of all log files on the disk.",
+                sum(host.loops(), loop -> loop.storage().files().usage().fileBytes()));
         gauge(
                 "balsa_disk_free_bytes",
                 "Free space on the file system of the data directory.",
                 freeDiskBytes::getAsLong);
+        gauge(
+                "balsa_state_memory_free_bytes",
+                "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
+                        + " writes that need more.",
+                StateMemory::freeBytes);
+    }
+
+    private void addSnapshots(final NodeStatus status) {
         gauge(
                 "balsa_snapshot_index",
                 "Index of the last entry in the newest snapshot, 0 for none.",
@@ -163,11 +252,6 @@ final class NodeMetrics {
                 "balsa_snapshot_failed",
                 "1 if the last snapshot has failed. The event log says why. The log grows until a snapshot succeeds.",
                 () -> status.failedSnapshotIndex() > status.snapshotIndex() ? 1 : 0);
-        gauge(
-                "balsa_state_memory_free_bytes",
-                "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
-                        + " writes that need more.",
-                StateMemory::freeBytes);
     }
 
     private void addArchive(final NodeArchive archive) {
@@ -260,7 +344,10 @@ final class NodeMetrics {
         all.add(new Metric.Gauge(name, help, value));
     }
 
-    private void times(final String name, final String help, final TimeHistogram histogram) {
-        all.add(new Metric.Times(name, help, histogram));
+    private void times(final String name, final String help, final Function<Loop, TimeHistogram> histogram) {
+        all.add(new Metric.Times(
+                name,
+                help,
+                TimeHistogram.sumOf(host.loops().stream().map(histogram).toList())));
     }
 }

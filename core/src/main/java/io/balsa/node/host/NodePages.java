@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the port.
  */
 public final class NodePages {
-    private static final int OK = 200;
-    private static final int UNAVAILABLE = 503;
+    static final int OK = 200;
+    static final int UNAVAILABLE = 503;
     /** A call to the service counts as hanging after this time, unless an election takes longer. */
     private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -72,14 +72,21 @@ public final class NodePages {
         if (unansweredMs > config.get(NodeSetting.APPLY_STALL_MS)) {
             return HttpPage.plain(UNAVAILABLE, "the service finishes no late answer to a query: ms=" + unansweredMs);
         }
+        return callPage(config, blocked);
+    }
+
+    /** Returns an error if the call that one thread has made to the service hangs. */
+    static HttpPage callPage(final NodeConfig config, final BlockedCalls blocked) {
         final long blockedNs = blocked.blockedNs();
         final long hangingNs = blocked.hasApplyThread()
                 ? TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.APPLY_STALL_MS))
                 : HANGING_NS;
-        return blockedNs > Math.max(hangingNs, longestElectionNs()) ? blockedPage(blockedNs) : HttpPage.plain(OK, "ok");
+        return blockedNs > Math.max(hangingNs, longestElectionNs(config))
+                ? blockedPage(blocked, blockedNs)
+                : HttpPage.plain(OK, "ok");
     }
 
-    private HttpPage blockedPage(final long blockedNs) {
+    static HttpPage blockedPage(final BlockedCalls blocked, final long blockedNs) {
         return HttpPage.plain(
                 UNAVAILABLE,
                 "the node is blocked by its service: call=" + blocked.kind().methods() + ", ms="
@@ -92,12 +99,12 @@ public final class NodePages {
         }
         final long blockedNs = blocked.blockedNs();
         if (blockedNs > PartSettings.electionTimeoutNs(config)) {
-            return blockedPage(blockedNs);
+            return blockedPage(blocked, blockedNs);
         }
         if (status.get(Figure.LEADER_ID) == 0) {
             return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
         }
-        if (!status.isUpToDate(longestElectionNs())) {
+        if (!status.isUpToDate(longestElectionNs(config))) {
             return HttpPage.plain(
                     UNAVAILABLE,
                     "the node is catching up: appliedIndex=" + status.get(Figure.APPLIED_INDEX) + ", commitIndex="
@@ -111,7 +118,7 @@ public final class NodePages {
      * Returns the longest election timeout. A node reports "ready" only if its state is no older than this timeout. So a ready node
      * normally delays a commit no longer than an election would (dissertation, 4.2.1).
      */
-    private long longestElectionNs() {
+    private static long longestElectionNs(final NodeConfig config) {
         return 2 * PartSettings.electionTimeoutNs(config);
     }
 }

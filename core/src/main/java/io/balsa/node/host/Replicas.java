@@ -1,8 +1,10 @@
 package io.balsa.node.host;
 
 import io.balsa.disk.StorageException;
+import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaTable;
 import io.balsa.node.replica.leadership.LeadershipNotice;
@@ -26,6 +28,7 @@ final class Replicas implements ReplicaTable {
     private static final int APPLY_SHARES_PER_TICK = 2;
 
     private final Int2ObjectHashMap<Slot> slots = new Int2ObjectHashMap<>();
+    private final GroupEvents events = new GroupEvents();
     private final NanoClock clock;
     private final ReadyList ready;
     private final TickList ticks;
@@ -51,7 +54,24 @@ final class Replicas implements ReplicaTable {
     }
 
     Slot newSlot() {
-        return new Slot(ready, ticks);
+        return new Slot(ready, ticks, events);
+    }
+
+    @Nullable
+    Slot slot(final int groupId) {
+        return slots.get(groupId);
+    }
+
+    GroupEvents events() {
+        return events;
+    }
+
+    int readyCount() {
+        return ready.size();
+    }
+
+    int awakeCount() {
+        return ticks.awakeCount();
     }
 
     void add(final Slot slot, final Replica replica) {
@@ -162,6 +182,14 @@ final class Replicas implements ReplicaTable {
         return work;
     }
 
+    /** Reports a completed sync to the replica of a group, if it still runs. */
+    void onPersisted(final int groupId, final long sequence) {
+        final Replica replica = get(groupId);
+        if (replica != null) {
+            replica.onPersisted(sequence);
+        }
+    }
+
     void tick(final long nowNs, final long missedTicks) {
         ticks.beginTick(missedTicks);
         for (Slot slot = ticks.nextDue(); slot != null; slot = ticks.nextDue()) {
@@ -213,13 +241,18 @@ final class Replicas implements ReplicaTable {
     }
 
     /** Publishes the results of the turns, and decides when each replica gets its next one. */
-    void endTurns(final long nowNs) {
+    void endTurns(final long nowNs, final LogSyncAgent sync) {
         for (int i = 0; i < submitted; i++) {
             final Slot slot = ready.get(i);
             if (slot.isRunning()) {
                 slot.replica().publish();
+                slot.replica().parts().status().update(sync);
                 slot.hasWorked |= slot == sole;
-                ticks.schedule(slot, slot == sole ? 0 : slot.replica().rest().restTicks(nowNs));
+                ticks.schedule(
+                        slot,
+                        slot == sole || slot.hasRequests()
+                                ? 0
+                                : slot.replica().rest().restTicks(nowNs));
             }
         }
         ready.endCycle(applied);

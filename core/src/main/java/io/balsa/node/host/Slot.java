@@ -1,7 +1,9 @@
 package io.balsa.node.host;
 
+import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.Schedule;
+import io.balsa.pool.BufferPool;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,10 @@ final class Slot implements Schedule {
     final AtomicBoolean isWoken = new AtomicBoolean();
     private final ReadyList ready;
     private final TickList ticks;
+    private final GroupEvents events;
+    private int groupId;
     private @Nullable Replica replica;
+    private @Nullable RecordQueue requests;
 
     // Fields of ReadyList
     @Nullable
@@ -31,7 +36,8 @@ final class Slot implements Schedule {
     long inputTick;
     long alarmTick = TickList.NEVER;
 
-    Slot(final ReadyList ready, final TickList ticks) {
+    Slot(final ReadyList ready, final TickList ticks, final GroupEvents events) {
+        this.events = events;
         this.ready = ready;
         this.ticks = ticks;
     }
@@ -40,12 +46,15 @@ final class Slot implements Schedule {
         return replica != null;
     }
 
+    /** Returns the replica, and attributes the following events to its group. */
     Replica replica() {
+        events.enter(groupId);
         return Objects.requireNonNull(replica);
     }
 
     void start(final Replica started) {
         replica = started;
+        groupId = started.parts().groupId();
         ticks.schedule(this, 0);
         markReady();
     }
@@ -53,10 +62,31 @@ final class Slot implements Schedule {
     /** Releases the replica. The lists drop this slot when they next reach it. */
     void stop() {
         replica = null;
+        if (requests != null) {
+            requests.clear();
+        }
+    }
+
+    /** Returns the requests that wait for this replica. */
+    RecordQueue requests(final BufferPool pool) {
+        if (requests == null) {
+            requests = new RecordQueue(pool);
+        }
+        return requests;
+    }
+
+    boolean hasRequests() {
+        return requests != null && !requests.isEmpty();
+    }
+
+    /** Like {@link #markReady}, for work that cannot restart the election timer. */
+    void giveTurn() {
+        ready.add(this);
     }
 
     @Override
     public void markReady() {
+        events.enter(groupId);
         ticks.onInput(this);
         ready.add(this);
     }

@@ -19,6 +19,7 @@ import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks at each tick which requests this node can serve, and whether another node should lead.
@@ -43,7 +44,7 @@ final class AvailabilityCheck {
     private final ApplyLag applyLag;
     private final StuckCommits stuckCommits;
     private final MissingLeader missingLeader;
-    private final LaterMembers laterMembers;
+    private final @Nullable LaterMembers laterMembers;
     private final PreferredLeader preferredLeader;
 
     AvailabilityCheck(
@@ -70,7 +71,8 @@ final class AvailabilityCheck {
                 IntStream.of(config.preferredLeaders()).anyMatch(nodeId -> nodeId == config.nodeId()));
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
-        laterMembers = new LaterMembers(config, raft, host.addresses()::nodeIds, isConnected);
+        // A host with an empty disk has no groups, so it cannot found one again by accident.
+        laterMembers = host.hasGroups() ? null : new LaterMembers(config, raft, host.addresses()::nodeIds, isConnected);
         preferredLeader = new PreferredLeader(config, stallTicks, isFit);
         applyLag = new ApplyLag(
                 config,
@@ -100,7 +102,9 @@ final class AvailabilityCheck {
     }
 
     void tick() {
-        laterMembers.tick();
+        if (laterMembers != null) {
+            laterMembers.tick();
+        }
         if (gracefulStop.isAsked()) {
             requests.close();
             gracefulStop.tick(handOver);

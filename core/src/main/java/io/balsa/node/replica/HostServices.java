@@ -32,4 +32,21 @@ public record HostServices(
         NetworkCounters networkCounters,
         StageRecorder stageTimes,
         ApplyMemory applyMemory,
-        @Nullable ApplyPool applyPool) {}
+        @Nullable ApplyPool applyPool) {
+    /** Returns these services with a view of the egress ring for one group. */
+    public HostServices forGroup(final int groupId) {
+        return new HostServices(
+                hasGroups,
+                replicas,
+                clock,
+                timeMs,
+                replies.forGroup(groupId),
+                gatewayId,
+                snapshots,
+                addresses,
+                networkCounters,
+                stageTimes,
+                applyMemory,
+                applyPool);
+    }
+}

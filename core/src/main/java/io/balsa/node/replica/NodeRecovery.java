@@ -116,7 +116,12 @@ public final class NodeRecovery {
 
     /** Opens a state on disk, and moves the start of the node to its index. The entries up to there were applied, so they are committed. */
     public void openState(final DiskStateMachine machine, final Disk disk) {
-        diskState = new DiskState(machine, disk, storage.directory(), identity(), snapshots::newestIndex);
+        useState(new DiskState(machine, disk, storage.directory(), identity(), snapshots::newestIndex));
+    }
+
+    /** Like {@link #openState}, with a state that the caller has opened. */
+    public void useState(final DiskState opened) {
+        diskState = opened;
         final LogCursor cursor = log.newCursor();
         final long stateIndex = diskState.recover(cursor, log.lastIndex());
         forEachMembershipEntry(index -> {

@@ -6,6 +6,7 @@ import io.balsa.apply.ApplyTurns;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.SessionGuard;
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.log.ReplicaLog;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
@@ -13,6 +14,7 @@ import io.balsa.node.CommandStage;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.LeadershipNotice;
+import io.balsa.node.replica.members.Addresses;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.ReplicaLinks;
@@ -27,6 +29,7 @@ import io.balsa.node.replica.requests.WaitingReads;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
@@ -50,6 +53,7 @@ public final class Replica {
 
     private final ReplicaParts parts;
     private final Raft raft;
+    private final Addresses addresses;
     private final Transport peers;
     private final ApplyAgent apply;
     private final StageRecorder stageTimes;
@@ -69,6 +73,8 @@ public final class Replica {
     private boolean isStateTickOwed;
     /** The applied index when the cycle last had the state. During a turn, the index rises before the responses may leave. */
     private long answerableIndex;
+    /** The members that the host knows of; null when closed. */
+    private @Nullable Membership toldMembers;
 
     /** Connects recovered parts with the host's transport. */
     public Replica(final ReplicaParts parts, final HostServices host, final Transport peers) {
@@ -115,9 +121,20 @@ public final class Replica {
                         new SnapshotPublisher(peers, parts.groupId(), parts.codecs()),
                         parts.peerOrigins(),
                         parts::onMembership);
+        addresses = host.addresses();
+        parts.status().useAddresses(addresses::members);
         availability = new AvailabilityCheck(parts, host, requests, reads);
         rest = new ReplicaRest(
                 parts, leadership, clock, availability, host.clock().nanoTime());
+        parts.status().update(raft);
+        tellMembers(raft.membership());
+    }
+
+    private void tellMembers(final @Nullable Membership members) {
+        if (!Objects.equals(members, toldMembers)) {
+            addresses.onMembership(toldMembers, members);
+            toldMembers = members;
+        }
     }
 
     /** Returns whether another thread has work for this replica. */
@@ -263,6 +280,7 @@ public final class Replica {
         final PublishedStatus status = parts.status();
         status.update(parts.origin());
         status.update(raft);
+        tellMembers(raft.membership());
         status.update(apply, parts.snapshots());
     }
 
@@ -270,6 +288,7 @@ public final class Replica {
     public void close() {
         CloseHelper.close(parts.links());
         parts.status().onStopped();
+        tellMembers(null);
         leadership.close();
         parts.adminRequests().close();
     }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,7 @@ public final class PublishedStatus {
 
     private final AtomicLongArray figures = new AtomicLongArray(Figure.values().length);
     private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
-    private final AtomicReference<List<Member>> members = new AtomicReference<>(List.of());
+    private volatile Supplier<List<Member>> addresses = List::of;
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
@@ -86,7 +87,10 @@ public final class PublishedStatus {
     }
 
     public List<Member> members() {
-        return members.getAcquire();
+        final Membership current = membership();
+        return addresses.get().stream()
+                .filter(member -> current.contains(member.nodeId()))
+                .toList();
     }
 
     public LogUsage logUsage() {
@@ -104,8 +108,9 @@ public final class PublishedStatus {
         return stateAge.isWithin(limitNs, clock.nanoTime());
     }
 
-    public void onMembers(final List<Member> addresses) {
-        members.setRelease(addresses);
+    /** @param known returns the addresses of all nodes that the host knows */
+    public void useAddresses(final Supplier<List<Member>> known) {
+        addresses = known;
     }
 
     public void onLogOpened(final ReplicaLog opened) {

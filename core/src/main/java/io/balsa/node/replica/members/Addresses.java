@@ -1,7 +1,9 @@
 package io.balsa.node.replica.members;
 
+import io.balsa.consensus.membership.Membership;
 import io.balsa.node.Member;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a replica may ask its host about the addresses of nodes. Threading: the consensus duty cycle, unless a method says otherwise. */
 public interface Addresses {
@@ -13,6 +15,12 @@ public interface Addresses {
      * a new array. Any thread may call this.
      */
     int[] nodeIds();
+
+    /** Reports the members of a replica. Null stands for a replica that does not run. Any thread may call this. */
+    void onMembership(@Nullable Membership before, @Nullable Membership now);
+
+    /** Returns whether many groups share the node ids. The methods below are not for their replicas. */
+    boolean hasGroups();
 
     /** Returns the highest id of any node that this node has heard of. */
     int highestId();

@@ -38,6 +38,11 @@ final class Newcomers {
      * @throws IllegalArgumentException if the id is in use, or no node can join this cluster; the message says what to do
      */
     int chooseId(final int wantedId) {
+        if (addresses.hasGroups()) {
+            throw new IllegalArgumentException(
+                    "one group cannot choose the id of a new host, because another group could choose the same;"
+                            + " start the new host with an unused node.id, the running hosts in members, and advertise");
+        }
         members().forEach(this::checkCanWelcome);
         final Membership membership = raft.membership();
         final int highestId = Math.max(

@@ -1,0 +1,107 @@
+package io.balsa.node;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ReadMode;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.node.host.HostedGroup;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.ReplicaParts;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replica of one group on a {@link RaftHost}. Its methods work like those of a {@link RaftNode}. If the group is removed and joined
+ * again, get the new replica from {@link RaftHost#group}.
+ *
+ * <p>Threading: any thread.
+ */
+public final class RaftGroup {
+    private final RaftHost host;
+    private final int id;
+    private final HostedGroup group;
+
+    RaftGroup(final RaftHost host, final int id, final HostedGroup group) {
+        this.host = host;
+        this.id = id;
+        this.group = group;
+    }
+
+    /** Returns the id of the group. */
+    public int id() {
+        return id;
+    }
+
+    /** Returns the voters with which the group began, sorted. Another host needs them to {@link RaftHost#join}. */
+    public int[] firstMembers() {
+        return group.firstMembers().voters();
+    }
+
+    /** Returns the current state of the replica. The figures for syncs, log files and the process include the other groups. */
+    public NodeStatus status() {
+        return group.status();
+    }
+
+    /**
+     * Returns the error that stopped this replica, or null if there was none. The replica keeps its data, and starts again with the host.
+     * To rebuild it from the other members instead, {@link RaftHost#remove} the group and {@link RaftHost#join} it.
+     */
+    public @Nullable Throwable failure() {
+        return group.failure();
+    }
+
+    /** See {@link RaftNode#submit}. */
+    public CompletableFuture<byte[]> submit(final byte[] command) {
+        return client().commandAsync(command);
+    }
+
+    /** See {@link RaftNode#query(byte[])}. */
+    public CompletableFuture<byte[]> query(final byte[] query) {
+        return client().queryAsync(query);
+    }
+
+    /** See {@link RaftNode#query(byte[], ReadMode)}. */
+    public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+        return client().queryAsync(query, mode);
+    }
+
+    /** Returns the client behind {@link #submit}, which also offers events and calls without allocation. The host closes it. */
+    public BalsaClient client() {
+        return host.clientOf(id);
+    }
+
+    /** See {@link RaftNode#addLeadershipListener}. */
+    public void addLeadershipListener(final LeadershipListener listener) {
+        replica().leadership().add(listener);
+        parts().schedule().wakeUp();
+    }
+
+    /** See {@link RaftNode#changeMembership}. A new member must {@link RaftHost#join} the group first. */
+    public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
+        final CompletableFuture<Membership> done = parts().adminRequests().changeMembership(change);
+        parts().schedule().wakeUp();
+        return done;
+    }
+
+    /** See {@link RaftNode#transferLeadership}. */
+    public CompletableFuture<Void> transferLeadership(final int targetId) {
+        final CompletableFuture<Void> done = parts().adminRequests().transferLeadership(targetId);
+        parts().schedule().wakeUp();
+        return done;
+    }
+
+    ReplicaParts parts() {
+        return replica().parts();
+    }
+
+    private Replica replica() {
+        final Replica replica = group.replica();
+        if (replica == null) {
+            throw new IllegalStateException(
+                    "the replica could not start: groupId=" + id + ", nodeId="
+                            + host.config().nodeId(),
+                    group.failure());
+        }
+        return replica;
+    }
+}

@@ -1,0 +1,217 @@
+package io.balsa.node;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.GroupClient;
+import io.balsa.client.LocalPort;
+import io.balsa.monitoring.Metric;
+import io.balsa.node.host.GroupHost;
+import io.balsa.node.host.Host;
+import io.balsa.node.host.HostRunner;
+import io.balsa.node.host.HostThreads;
+import io.balsa.node.host.HostedGroup;
+import io.balsa.node.host.InvokedAgents;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.tls.TlsConfig;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs replicas of many Raft groups in one process. The groups share the host's ports, connections, threads, log and syncs. Each has its own
+ * members and its own state machine.
+ *
+ * <pre>{@code
+ * try (RaftHost host = RaftHost.launch(config, groupId -> new MyStateMachine())) {
+ *     host.create(7, 1, 2, 3).join();   // on each of the hosts 1, 2 and 3
+ *     host.group(7).submit(command).join();
+ * }
+ * }</pre>
+ *
+ * <p>The {@linkplain NodeConfig#nodeId node id} of the host is its member id in each of its groups. {@link NodeConfig#members} are the hosts
+ * that it knows at first.
+ *
+ * <p>Threading: any thread may call all methods except {@link #doWork}. Operations on one group run in the order of their calls. Their
+ * futures complete on a loop of the host, so a callback must not block.
+ *
+ * <p>Errors: an error of a state machine stops only its replica, see {@link RaftGroup#failure}. An error of the log stops the host, and goes
+ * to the {@link FatalErrorPolicy}.
+ */
+public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
+    private final NodeConfig config;
+    private final OwnClient<GroupClient> ownClient = new OwnClient<>(() -> GroupClient.open(ClientConfig.of(this)));
+    private final GroupHost parts;
+    private final HostRunner runner;
+
+    private RaftHost(
+            final Environment environment,
+            final NodeConfig config,
+            final IntFunction<? extends StateMachine> machines,
+            final FatalErrorPolicy fatalErrors) {
+        this.config = config;
+        final HostThreads threads = new HostThreads(Thread::new, config.nodeId());
+        parts = new GroupHost(
+                environment,
+                config,
+                groupId -> newMachine(machines, groupId),
+                published -> new NodeStatus(published, threads));
+        runner = new HostRunner(config, parts.host(), fatalErrors, threads, ownClient::close, parts.groups()::leaders);
+    }
+
+    private static StateMachine newMachine(final IntFunction<? extends StateMachine> machines, final int groupId) {
+        return UsedStateMachines.add(Objects.requireNonNull(
+                machines.apply(groupId), () -> "the factory returned no state machine: groupId=" + groupId));
+    }
+
+    /** Starts a host. If a fatal error occurs, the host writes the error to the event log and stops. */
+    public static RaftHost launch(final NodeConfig config, final IntFunction<? extends StateMachine> machines) {
+        return launch(config, machines, FatalErrorPolicy.log());
+    }
+
+    /**
+     * Reads the data directory, starts all groups in it, and opens the ports.
+     *
+     * @param machines returns a new, empty state machine for a group id. It is called whenever a replica starts, by one thread at a time, and
+     *     may block. The host closes the state machines
+     * @throws IllegalArgumentException if a setting is only for a {@link RaftNode}
+     * @throws RuntimeException if the host cannot start; the message says what to do
+     */
+    public static RaftHost launch(
+            final NodeConfig config,
+            final IntFunction<? extends StateMachine> machines,
+            final FatalErrorPolicy fatalErrors) {
+        return launch(MachineEnvironment.open(config, null), config, machines, fatalErrors);
+    }
+
+    /**
+     * Starts a host in a given environment. The host closes the environment, even if the start fails.
+     *
+     * @hidden for simulators, which use the class path
+     */
+    public static RaftHost launch(
+            final Environment environment,
+            final NodeConfig config,
+            final IntFunction<? extends StateMachine> machines,
+            final FatalErrorPolicy fatalErrors) {
+        final RaftHost host = new RaftHost(environment, config, machines, fatalErrors);
+        host.runner.start();
+        return host;
+    }
+
+    /**
+     * Creates this host's replica of a new group. Each member must get the same call. Repeating the call has no effect. A host that has lost
+     * its disk must use {@link #join} instead.
+     *
+     * @param groupId 0 or higher; never used for another group of this cluster
+     * @param memberIds the node ids of the first voters, including this host
+     * @return completes when the replica is durable and runs. Fails with an {@link IllegalStateException} if the group was removed from this
+     *     host or exists with other first members, if a member's address is unknown, or if the disk is full
+     * @throws IllegalArgumentException if an id is invalid, or this host is not among the members
+     */
+    public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
+        return parts.groups().create(groupId, memberIds);
+    }
+
+    /**
+     * Creates an empty replica of a group that runs on other hosts. Unless this host is still a member, add it afterwards with
+     * {@link RaftGroup#changeMembership} on the leader. Only this method brings back a removed group. Repeating the call has no effect.
+     *
+     * @param firstMemberIds the group's {@link RaftGroup#firstMembers}, not its current members
+     * @return completes when the replica is durable and runs, before it has caught up
+     * @throws IllegalArgumentException if an id is invalid
+     */
+    public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
+        return parts.groups().join(groupId, firstMemberIds);
+    }
+
+    /**
+     * Stops this host's replica of a group, and deletes its data. Neither a late message nor a restart brings it back. If the group goes on
+     * elsewhere, first remove this host from its members. The call has no effect if the host does not have the group.
+     *
+     * @return completes when the removal is durable, and the state machine is closed
+     */
+    public CompletableFuture<Void> remove(final int groupId) {
+        return parts.groups().remove(groupId);
+    }
+
+    /** Returns the ids of the groups on this host, sorted, including those whose replica has failed. */
+    public int[] groups() {
+        return parts.groups().groups();
+    }
+
+    /**
+     * Returns this host's replica of a group.
+     *
+     * @throws NoSuchElementException if the group is not one of the {@link #groups}
+     */
+    public RaftGroup group(final int groupId) {
+        final HostedGroup group = parts.groups().find(groupId);
+        if (group == null) {
+            throw new NoSuchElementException("the group is not on this host: groupId=" + groupId + ", nodeId="
+                    + config.nodeId() + "; create or join it, and wait for that future");
+        }
+        return new RaftGroup(this, groupId, group);
+    }
+
+    /** Returns the settings of the host. */
+    public NodeConfig config() {
+        return config;
+    }
+
+    /** Returns the addresses of this host and of the hosts that it knows, sorted by id. */
+    public List<Member> hosts() {
+        return host().addresses().members();
+    }
+
+    /** Returns the metrics of this host. They are sums over the groups, so their number is fixed. */
+    public List<Metric> metrics() {
+        return parts.metrics();
+    }
+
+    /** @hidden only clients in the same process use this port */
+    @Override
+    public LocalPort localPort() {
+        return host().clientPort().localPort();
+    }
+
+    @Override
+    public TlsConfig tls() {
+        return config.tls();
+    }
+
+    /** Runs one cycle of each loop; see {@link RaftNode#doWork}. Only for {@link ThreadingMode#INVOKER}. */
+    public int doWork() {
+        return invokedAgents().invoke();
+    }
+
+    BalsaClient clientOf(final int groupId) {
+        return ownClient.get().group(groupId);
+    }
+
+    InvokedAgents invokedAgents() {
+        return runner.invokedAgents();
+    }
+
+    Host host() {
+        return parts.host();
+    }
+
+    /** Waits until the host has stopped, because it was closed or because of a fatal error. */
+    public void awaitStop() throws InterruptedException {
+        runner.awaitStop();
+    }
+
+    /** Returns the fatal error that stopped the host, or null if there was none. */
+    public @Nullable Throwable failure() {
+        return runner.failure();
+    }
+
+    /** Hands over the groups that this host leads, and closes it with all its state machines; see {@link RaftNode#close}. */
+    @Override
+    public void close() {
+        runner.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.balsa.node.host;
+
+import io.balsa.client.ClientPort;
+import io.balsa.log.directory.HostDirectory;
+import io.balsa.log.segment.ParkUntil;
+import io.balsa.monitoring.Metric;
+import io.balsa.network.Feature;
+import io.balsa.node.Environment;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.ThreadingMode;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.settings.PartSettings;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.statemachine.StateMachine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.agrona.concurrent.Agent;
+
+/**
+ * Fills a {@link Host} with the loops and groups of a {@code RaftHost}.
+ *
+ * <p>Threading: any thread may call the accessors.
+ */
+public final class GroupHost {
+    private final List<GroupLoop> loops = new ArrayList<>();
+    private final TaskQueue tasks = new TaskQueue(this::wakeWorker);
+    private final ParkUntil workerIdle = new ParkUntil(tasks::isPending, () -> ParkUntil.USUAL_NS);
+    private final Host host;
+    private final Groups groups;
+    private final List<Metric> metrics;
+
+    /**
+     * Recovers all groups and opens the ports. The host closes the environment, even if this fails.
+     *
+     * @param view creates the status that applications see
+     */
+    public GroupHost(
+            final Environment environment,
+            final NodeConfig config,
+            final IntFunction<? extends StateMachine> machines,
+            final Function<PublishedStatus, NodeStatus> view) {
+        final Resources resources = new Resources();
+        resources.add(environment);
+        try {
+            checkSettings(config);
+            final HostDirectory directory =
+                    resources.add(HostFiles.openHost(environment, config, config.getInt(NodeSetting.HOST_LOOPS)));
+            final int applyThreads =
+                    config.isOn(NodeSetting.APPLY_THREAD) ? config.getInt(NodeSetting.HOST_APPLY_THREADS) : 0;
+            host = new Host(
+                    environment,
+                    config,
+                    resources,
+                    directory.layout().identity(),
+                    applyThreads,
+                    new Host.Worker(new Work(), workerIdle));
+            while (loops.size() < directory.layout().loopCount()) {
+                loops.add(new GroupLoop(host, directory));
+            }
+            groups = resources.add(new Groups(host, loops, tasks, machines, view));
+            final List<Runnable> lastSteps = groups.recover();
+            NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
+            openPorts();
+            lastSteps.forEach(Runnable::run);
+            metrics = NodeMetrics.ofGroups(host, view.apply(new PublishedStatus(config, environment.clock())), groups);
+            resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
+        } catch (final RuntimeException | Error e) {
+            resources.abandon();
+            throw e;
+        }
+    }
+
+    private static void checkSettings(final NodeConfig config) {
+        final ThreadingMode mode = config.threadingMode();
+        refuse(
+                mode != ThreadingMode.SHARED && mode != ThreadingMode.INVOKER,
+                config,
+                "threading.mode",
+                "a sync on the loop would delay all groups");
+        refuse(config.archiveDirectory() != null, config, "archive.dir", "an archive holds the log of one group");
+        refuse(config.isOn(NodeSetting.WITNESS), config, "witness", "a witness cannot follow a split");
+        refuse(config.isOn(NodeSetting.STAGE_CAPACITY), config, "stages.capacity", "stage times describe one group");
+        refuse(!PartSettings.uses(config, Feature.GROUPS), config, "peer.version", "that version has no groups");
+    }
+
+    private static void refuse(final boolean isSet, final NodeConfig config, final String key, final String reason) {
+        if (isSet) {
+            throw new IllegalArgumentException("a RaftHost does not support this setting, because " + reason + ": "
+                    + key + "=" + config.toProperties().getProperty(key) + "; remove it, or use a RaftNode");
+        }
+    }
+
+    private void openPorts() {
+        final GroupLoop first = loops.get(0);
+        final PeerRelay relay = new PeerRelay(first.router(), groups::loopNumberOf);
+        loops.forEach(loop -> loop.connectPeers(relay));
+        // A new port serves group 0. Remove it, so that the port never asks for its status.
+        final ClientPort port = host.openClientPort(reply -> {});
+        port.removeGroup(Replica.GROUP_ID);
+        host.addresses().connect(first.router(), port);
+        loops.forEach(loop -> loop.connectClients(first, groups::onLoopEnded));
+        host.applyThreads().forEach(thread -> host.watch(thread.scratch().running(), null));
+    }
+
+    private void wakeWorker() {
+        workerIdle.wake();
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public Groups groups() {
+        return groups;
+    }
+
+    public List<Metric> metrics() {
+        return metrics;
+    }
+
+    /** The agent of the worker; see {@link Groups}. */
+    private final class Work implements Agent {
+        @Override
+        public String roleName() {
+            return "groups";
+        }
+
+        @Override
+        public int doWork() throws Exception {
+            return tasks.doWork() + groups.deleteFolders();
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.balsa.node.host;
+
+import io.balsa.client.ClientPort;
+import io.balsa.client.EgressRing;
+import io.balsa.client.ServedGroup;
+import io.balsa.consensus.Raft;
+import io.balsa.log.directory.HostDirectory;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.network.Transport;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.ThreadingMode;
+import io.balsa.node.events.GroupEvents;
+import io.balsa.node.replica.GroupSeat;
+import io.balsa.node.replica.HostServices;
+import io.balsa.node.replica.NodeRecovery;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.peers.AnnouncementHandler;
+import io.balsa.node.replica.peers.PeerRouter;
+import io.balsa.node.settings.PartSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Loop} with many groups. It starts and stops their replicas, and runs the tasks of other threads.
+ *
+ * <p>Threading: the thread that starts the host, then the loop. Any thread may add tasks, and read the counts.
+ */
+final class GroupLoop implements Chores, Executor {
+    /** A stopped replica whose state machine another thread may still use. */
+    private record Closing(ReplicaParts parts, CompletableFuture<Void> done) {
+        boolean tryFinish() {
+            final boolean isApplyClosed = parts.apply().tryClose();
+            return parts.snapshots().tryClose() && isApplyClosed && done.complete(null);
+        }
+    }
+
+    /** See {@link GroupFront}. It is fair, because a busy loop would otherwise take it back at once. */
+    private final Lock lock = new ReentrantLock(true);
+
+    private final List<Closing> closing = new ArrayList<>();
+    private final Host host;
+    private final Loop loop;
+    private final SharedLog log;
+    private final PeerRouter router;
+    private final TaskQueue tasks;
+    private final boolean isFirst;
+    private @Nullable PeerRelay relay;
+    private @Nullable RequestQueues queues;
+    private Runnable onClose = () -> {};
+    private volatile int awakeCount;
+
+    /** Recovers the log of the host's next loop. */
+    GroupLoop(final Host host, final HostDirectory directory) {
+        this.host = host;
+        final NodeConfig config = host.config();
+        final int number = host.loops().size();
+        isFirst = number == 0;
+        final Runnable wakeInvoker =
+                config.threadingMode() == ThreadingMode.INVOKER ? host.arrivals()::wakeUp : () -> {};
+        final Doorbell bell = new Doorbell(isFirst ? host.arrivals() : new ParkedArrivals(lock, wakeInvoker));
+        tasks = new TaskQueue(bell::ring);
+        log = host.closing(HostFiles.openLoop(host.environment(), config, directory, number, bell::onSynced));
+        loop = host.addLoop(bell, log);
+        router = new PeerRouter(
+                config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters());
+    }
+
+    /** Opens the sockets on the first loop, or a way to them on a further loop. */
+    void connectPeers(final PeerRelay shared) {
+        final Transport peers;
+        if (isFirst) {
+            relay = shared;
+            peers = host.openTransport(host.loops().size() == 1 ? router : shared);
+        } else {
+            final LaneTransport lanes = new LaneTransport(
+                    router,
+                    host.config().getInt(NodeSetting.PEER_QUEUE_BYTES),
+                    host.loops().get(0).bell()::ring);
+            shared.add(lanes, loop.bell()::ring);
+            peers = lanes;
+        }
+        router.connect(peers, host.environment().clock().nanoTime());
+    }
+
+    /** Creates the duty cycle. */
+    void connectClients(final Executor portThread, final Runnable whenClosed) {
+        final ClientPort port = host.clientPort();
+        onClose = whenClosed;
+        queues = new RequestQueues(host.config(), loop, port, portThread);
+        host.watch(loop.services().applyMemory().scratch().running(), isFirst ? port::tellBusy : connectionId -> {});
+        host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
+    }
+
+    /**
+     * Starts a replica.
+     *
+     * @return the last step, for the first loop, which opens the group to clients
+     */
+    Runnable start(final HostedGroup group, final NodeRecovery recovery) {
+        final NodeConfig config = host.config();
+        final HostServices services = loop.services().forGroup(group.id);
+        final Slot slot = loop.replicas().newSlot();
+        final ReplicaParts parts = new ReplicaParts(
+                config,
+                new GroupSeat(group.id, group.firstMembers(), slot),
+                PartSettings.raftConfig(config, host.environment()),
+                recovery,
+                recovery.openOrigin(host.environment()::nextRandom),
+                group.machine(),
+                group.published,
+                services);
+        final Replica replica = new Replica(parts, services, parts.attach(router, services));
+        parts.apply().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
+        loop.replicas().add(slot, replica);
+        group.onStarted(replica);
+        return () -> serve(group, replica, services.replies());
+    }
+
+    private void serve(final HostedGroup group, final Replica replica, final EgressRing replies) {
+        final ClientPort port = host.clientPort();
+        final GroupFront front = new GroupFront(
+                replica,
+                () -> new StatusReplies(replica.parts(), loop.services(), group.status(), log.sync(), port::counters),
+                lock);
+        port.addGroup(new ServedGroup(group.id, loop.ingress().forGroup(group.id), front, front, front::isMember));
+        // The port has ignored what the replica reported before.
+        execute(() -> {
+            final Raft raft = replica.parts().raft();
+            if (group.isRunning() && raft.leaderId() != 0) {
+                replies.leaderChanged(raft.leaderId(), raft.isLeader());
+            }
+        });
+    }
+
+    /** Stops the replica of a group, if it runs. The future completes when no other thread uses its state machine. */
+    CompletableFuture<Void> stop(final HostedGroup group) {
+        final Replica replica = group.replica();
+        if (replica == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (group.isRunning()) {
+            group.onStopped();
+            loop.replicas().remove(group.id);
+            replica.close();
+        }
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        closing.add(new Closing(replica.parts(), done));
+        return done;
+    }
+
+    /** Returns a future that completes when all changes to the log so far are durable. */
+    CompletableFuture<Void> whenDurable() {
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        log.whenDurable(() -> done.complete(null));
+        return done;
+    }
+
+    @Override
+    public void execute(final Runnable task) {
+        tasks.execute(task);
+    }
+
+    @Override
+    public void enter() {
+        if (!isFirst) {
+            lock.lock();
+        }
+        events().attach();
+    }
+
+    @Override
+    public int doWork() {
+        loop.bell().clear();
+        wakeLoopsWithRequests();
+        return tasks.doWork() + (relay == null ? 0 : relay.doWork());
+    }
+
+    private void wakeLoopsWithRequests() {
+        for (int i = 1; isFirst && i < host.loops().size(); i++) {
+            if (!host.loops().get(i).ingress().isEmpty()) {
+                host.loops().get(i).bell().ring();
+            }
+        }
+    }
+
+    @Override
+    public boolean isPending() {
+        return loop.bell().isRung() || tasks.isPending();
+    }
+
+    @Override
+    public void tick(final long nowNs) {
+        if (isFirst) {
+            host.addresses().tick();
+        }
+        closing.removeIf(Closing::tryFinish);
+        events().tick(nowNs);
+        awakeCount = loop.replicas().awakeCount();
+    }
+
+    @Override
+    public void leave(final int workCount) {
+        events().detach();
+        if (!isFirst) {
+            lock.unlock();
+            if (workCount > 0) {
+                // The egress ring may have new answers.
+                host.loops().get(0).bell().ring();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        events().flush();
+        onClose.run();
+    }
+
+    Replicas replicas() {
+        return loop.replicas();
+    }
+
+    GroupEvents events() {
+        return loop.replicas().events();
+    }
+
+    SharedLog log() {
+        return log;
+    }
+
+    PeerRouter router() {
+        return router;
+    }
+
+    int awakeCount() {
+        return awakeCount;
+    }
+
+    long shedCount() {
+        return queues == null ? 0 : queues.shedCount();
+    }
+}

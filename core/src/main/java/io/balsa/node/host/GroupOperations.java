@@ -1,0 +1,89 @@
+package io.balsa.node.host;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Runs the operations on one group id one after the other, and those on different ids at the same time. Fails them when the host stops.
+ *
+ * <p>Threading: any thread.
+ */
+final class GroupOperations {
+    private record Operation(Supplier<CompletableFuture<Void>> steps, CompletableFuture<Void> done) {}
+
+    /** The open operations of each group. The first one is running. */
+    private final Map<Integer, Queue<Operation>> open = new TreeMap<>();
+
+    private final int nodeId;
+    private boolean isClosed;
+
+    GroupOperations(final int nodeId) {
+        this.nodeId = nodeId;
+    }
+
+    /** Adds an operation. It begins and ends on the loop. Cancelling the result does not stop it. */
+    synchronized CompletableFuture<Void> add(
+            final int groupId, final Executor loop, final Supplier<CompletableFuture<Void>> steps) {
+        if (isClosed) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the host has stopped: nodeId=" + nodeId));
+        }
+        final Operation operation = new Operation(steps, new CompletableFuture<>());
+        final Queue<Operation> queue = open.computeIfAbsent(groupId, id -> new ArrayDeque<>(1));
+        queue.add(operation);
+        if (queue.size() == 1) {
+            begin(groupId, loop, operation);
+        }
+        return operation.done();
+    }
+
+    private void begin(final int groupId, final Executor loop, final Operation operation) {
+        final CompletableFuture<Void> unused = CompletableFuture.supplyAsync(operation.steps(), loop)
+                .thenCompose(steps -> steps)
+                .whenCompleteAsync(
+                        (none, error) -> {
+                            beginNext(groupId, loop);
+                            if (error == null) {
+                                operation.done().complete(null);
+                            } else {
+                                operation.done().completeExceptionally(causeOf(error));
+                            }
+                        },
+                        loop);
+    }
+
+    /** Removes the wrapper that a chain of futures has added. */
+    static Throwable causeOf(final Throwable error) {
+        return error instanceof CompletionException ? Objects.requireNonNullElse(error.getCause(), error) : error;
+    }
+
+    private synchronized void beginNext(final int groupId, final Executor loop) {
+        final Queue<Operation> queue = Objects.requireNonNull(open.get(groupId));
+        queue.remove();
+        if (queue.isEmpty()) {
+            open.remove(groupId);
+        } else {
+            begin(groupId, loop, queue.element());
+        }
+    }
+
+    /** Fails all open operations, and all later ones. */
+    void close() {
+        final List<Operation> left;
+        synchronized (this) {
+            isClosed = true;
+            left = open.values().stream().flatMap(Queue::stream).toList();
+        }
+        final Exception stopped = new IllegalStateException(
+                "the host has stopped, so the change of the group may or may not have happened: nodeId=" + nodeId
+                        + "; repeat it after a restart");
+        left.forEach(operation -> operation.done().completeExceptionally(stopped));
+    }
+}

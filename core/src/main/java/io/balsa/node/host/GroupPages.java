@@ -1,0 +1,71 @@
+package io.balsa.node.host;
+
+import static io.balsa.node.host.NodePages.OK;
+import static io.balsa.node.host.NodePages.UNAVAILABLE;
+
+import io.balsa.monitoring.HttpPage;
+import io.balsa.monitoring.Metric;
+import io.balsa.monitoring.MetricsText;
+import io.balsa.node.settings.PartSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Creates the pages of the monitoring port for a host with groups. One bad group fails no check, because a restart of the host, or its
+ * removal from a load balancer, would harm all the others.
+ *
+ * <pre>
+ *   /livez     status 200 while the host runs, no loop hangs in a state machine, and not all apply threads do
+ *   /readyz    status 200 if also no loop is blocked, and at least half of the groups run and know a leader
+ * </pre>
+ *
+ * <p>Threading: the thread of the port.
+ */
+record GroupPages(Host host, Groups groups, List<Metric> metrics) {
+    Map<String, Supplier<HttpPage>> all() {
+        return Map.of("/metrics", this::metricsPage, "/livez", this::live, "/readyz", this::ready);
+    }
+
+    private HttpPage metricsPage() {
+        return new HttpPage(
+                OK, MetricsText.MEDIA_TYPE, MetricsText.of(host.config().nodeId(), metrics));
+    }
+
+    private HttpPage live() {
+        final Throwable reason = host.dutyCycle().stopReason();
+        if (reason != null) {
+            return HttpPage.plain(UNAVAILABLE, "the host has stopped: reason=" + reason);
+        }
+        int freeThreads = host.applyThreads().size();
+        for (final BlockedCalls watch : host.watches()) {
+            final HttpPage page = NodePages.callPage(host.config(), watch);
+            if (page.status() != OK && (!watch.hasApplyThread() || --freeThreads == 0)) {
+                return page;
+            }
+        }
+        return HttpPage.plain(OK, "ok");
+    }
+
+    private HttpPage ready() {
+        final HttpPage live = live();
+        if (live.status() != OK) {
+            return live;
+        }
+        for (final BlockedCalls watch : host.watches()) {
+            final long blockedNs = watch.blockedNs();
+            if (!watch.hasApplyThread() && blockedNs > PartSettings.electionTimeoutNs(host.config())) {
+                return NodePages.blockedPage(watch, blockedNs);
+            }
+        }
+        final long count = groups.all().count();
+        final long failed =
+                groups.all().filter(group -> group.failure() != null).count();
+        final long leaderless =
+                groups.running().filter(HostedGroup::lacksLeader).count();
+        final String counts = ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed;
+        return 2 * (failed + leaderless) > count
+                ? HttpPage.plain(UNAVAILABLE, "most groups cannot serve clients" + counts)
+                : HttpPage.plain(OK, "ok" + counts);
+    }
+}

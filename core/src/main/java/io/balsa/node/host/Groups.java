@@ -1,0 +1,422 @@
+package io.balsa.node.host;
+
+import io.balsa.apply.disk.DiskState;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.StorageException;
+import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.GroupAdmin;
+import io.balsa.node.replica.NodeRecovery;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.settings.PartSettings;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.snapshot.SnapshotDisk;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2IntHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, recovers and removes the groups of a host. Each operation is a chain of steps on three threads. The group's loop uses the log and
+ * the replica. The first loop tells the client port. The <em>worker</em> does what may block: it creates, opens and closes state machines.
+ *
+ * <p>Threading: any thread.
+ */
+public final class Groups implements GroupAdmin, AutoCloseable {
+    /** The counters that are summed over all groups. */
+    enum Total {
+        ELECTIONS(parts -> parts.counters().termsLed()),
+        EXCEPTIONS(parts -> parts.apply().exceptions().totalCount());
+
+        private final ToLongFunction<ReplicaParts> counter;
+
+        Total(final ToLongFunction<ReplicaParts> counter) {
+            this.counter = counter;
+        }
+
+        long of(final HostedGroup group) {
+            final Replica replica = group.replica();
+            return replica == null ? 0 : counter.applyAsLong(replica.parts());
+        }
+    }
+
+    private record OpenFolder(
+            SnapshotStore snapshots, @Nullable DiskState state) {}
+
+    private final Map<Integer, HostedGroup> listed = new ConcurrentSkipListMap<>();
+    /** The groups whose state machine may be open, including those that are being created or removed. */
+    private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
+    /** The loops of the groups and tombstones that were created with another number of loops. */
+    private final Int2IntHashMap earlierLoops = new Int2IntHashMap(-1);
+
+    private final long[] removedTotals = new long[Total.values().length];
+    private final Host host;
+    private final List<GroupLoop> loops;
+    private final Executor worker;
+    private final IntFunction<? extends StateMachine> machines;
+    private final Function<PublishedStatus, NodeStatus> view;
+    private final GroupOperations operations;
+    private final SnapshotDisk snapshotDisk;
+    private final int nodeId;
+    /** Only the worker uses this. */
+    private int unclosedRemovals;
+
+    Groups(
+            final Host host,
+            final List<GroupLoop> loops,
+            final Executor worker,
+            final IntFunction<? extends StateMachine> machines,
+            final Function<PublishedStatus, NodeStatus> view) {
+        this.host = host;
+        this.loops = loops;
+        this.worker = worker;
+        this.machines = machines;
+        this.view = view;
+        final NodeConfig config = host.config();
+        nodeId = config.nodeId();
+        operations = new GroupOperations(nodeId);
+        snapshotDisk = new SnapshotDisk(
+                host.environment().disk(),
+                config.dataDirectory(),
+                loops.get(0).log().identity(),
+                PartSettings.snapshotConfig(config));
+        for (final GroupLoop loop : loops) {
+            final int number = loops.indexOf(loop);
+            loop.replicas().allowGroups(this::onFailure);
+            IntStream.concat(
+                            IntStream.of(loop.log().groupIds()),
+                            IntStream.of(loop.log().removedIds()))
+                    .filter(groupId -> groupId % loops.size() != number)
+                    .forEach(groupId -> earlierLoops.put(groupId, number));
+        }
+    }
+
+    int loopNumberOf(final int groupId) {
+        return earlierLoops.getOrDefault(groupId, groupId % loops.size());
+    }
+
+    private GroupLoop loopOf(final int groupId) {
+        if (groupId < 0) {
+            throw new IllegalArgumentException("not a group id: groupId=" + groupId + "; ids begin at 0");
+        }
+        return loops.get(loopNumberOf(groupId));
+    }
+
+    /** Starts the stored groups on this thread, before the loops run. Returns the steps that open them to clients. */
+    List<Runnable> recover() {
+        final List<Runnable> lastSteps = new ArrayList<>();
+        for (final GroupLoop loop : loops) {
+            loop.events().attach();
+            try {
+                for (final int groupId : loop.log().groupIds()) {
+                    recover(loop.log().open(groupId), lastSteps);
+                }
+            } finally {
+                loop.events().detach();
+            }
+        }
+        return lastSteps;
+    }
+
+    private void recover(final ReplicaStorage storage, final List<Runnable> lastSteps) {
+        final HostedGroup group = newGroup(storage.groupId(), Membership.ofVoters(storage.firstMembers()));
+        listed.put(group.id, group);
+        try {
+            createMachine(group);
+            lastSteps.add(start(
+                    group, storage, openFolder(group, storage, storage.log().baseIndex())));
+        } catch (final RuntimeException e) {
+            report(group, e);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
+        final Membership members = membership(groupId, memberIds);
+        if (!members.contains(nodeId)) {
+            throw new IllegalArgumentException(
+                    "a host can only create a group of which it is a member: groupId=" + groupId + ", nodeId=" + nodeId
+                            + ", " + members + "; to add this host to a running group, use join");
+        }
+        return operations.add(groupId, loopOf(groupId), () -> add(groupId, members, false));
+    }
+
+    @Override
+    public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
+        final Membership members = membership(groupId, firstMemberIds);
+        return operations.add(groupId, loopOf(groupId), () -> add(groupId, members, true));
+    }
+
+    private static Membership membership(final int groupId, final int[] memberIds) {
+        if (memberIds.length == 0) {
+            throw new IllegalArgumentException(
+                    "a group needs members: groupId=" + groupId + "; name the hosts that create it");
+        }
+        return Membership.ofVoters(memberIds);
+    }
+
+    private CompletableFuture<Void> add(final int groupId, final Membership members, final boolean isJoin) {
+        final HostedGroup known = listed.get(groupId);
+        if (known != null) {
+            checkSame(known, members);
+            return CompletableFuture.completedFuture(null);
+        }
+        final GroupLoop loop = loopOf(groupId);
+        if (!isJoin) {
+            checkNew(loop.log(), groupId, members);
+        }
+        return add(newGroup(groupId, members), () -> {
+            final ReplicaStorage storage = loop.log().create(groupId, members.voters());
+            if (isJoin && members.contains(nodeId) && storage.state().mustCatchUpTo() == 0) {
+                // This founder has lost its log. Without the mark, two such replicas could elect each other.
+                storage.state().writeLoss(1);
+            }
+            return storage;
+        });
+    }
+
+    /** @param store adds the group to the log; runs on the loop */
+    private CompletableFuture<Void> add(final HostedGroup group, final Supplier<ReplicaStorage> store) {
+        return CompletableFuture.runAsync(() -> createMachine(group), worker)
+                .thenComposeAsync(
+                        none -> {
+                            if (!group.loop.log().canCreate()) {
+                                throw new IllegalStateException(
+                                        "the disk is too full for a new group: groupId=" + group.id + ", data.dir="
+                                                + host.config().dataDirectory() + "; make room, and try again");
+                            }
+                            return open(group, store.get());
+                        },
+                        group.loop)
+                .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop);
+    }
+
+    private CompletableFuture<Void> open(final HostedGroup group, final ReplicaStorage storage) {
+        final long baseIndex = storage.log().baseIndex();
+        return group.loop
+                .whenDurable()
+                .thenApplyAsync(none -> openFolder(group, storage, baseIndex), worker)
+                .thenApplyAsync(folder -> start(group, storage, folder), group.loop)
+                .thenAcceptAsync(Runnable::run, loops.get(0));
+    }
+
+    /** Ends an addition that has failed. If the log already has the group, it stays as a failed group. */
+    private CompletableFuture<Void> abandon(final HostedGroup group, final Throwable error) {
+        if (group.loop.log().contains(group.id)) {
+            report(group, error);
+            listed.put(group.id, group);
+            return CompletableFuture.failedFuture(error);
+        }
+        return CompletableFuture.runAsync(() -> closeMachine(group), worker)
+                .thenCompose(none -> CompletableFuture.failedFuture(error));
+    }
+
+    private static void checkSame(final HostedGroup known, final Membership members) {
+        if (!known.firstMembers().equals(members)) {
+            throw new IllegalStateException("the group exists with other first members: groupId=" + known.id
+                    + ", found=" + Arrays.toString(known.firstMembers().voters()) + ", wanted="
+                    + Arrays.toString(members.voters()) + "; choose another id");
+        }
+        if (known.failure() != null) {
+            throw new IllegalStateException(
+                    "the group exists, but its replica has failed: groupId=" + known.id
+                            + "; restart the host, or remove the group and join it",
+                    known.failure());
+        }
+    }
+
+    private void checkNew(final SharedLog log, final int groupId, final Membership members) {
+        if (log.isRemoved(groupId)) {
+            throw new IllegalStateException("the group was removed from this host: groupId=" + groupId + ", nodeId="
+                    + nodeId + "; choose another id, or use join if the group runs on other hosts");
+        }
+        final int[] knownIds = host.addresses().nodeIds();
+        if (IntStream.of(members.voters()).anyMatch(id -> Arrays.binarySearch(knownIds, id) < 0)) {
+            throw new IllegalStateException("this host has no address for a member: groupId=" + groupId + ", " + members
+                    + ", known hosts=" + Arrays.toString(knownIds) + "; start that host with advertise first");
+        }
+    }
+
+    private HostedGroup newGroup(final int groupId, final Membership firstMembers) {
+        final PublishedStatus published =
+                new PublishedStatus(host.config(), host.environment().clock());
+        return new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
+    }
+
+    private void createMachine(final HostedGroup group) {
+        group.onMachine(machines.apply(group.id));
+        opened.put(group.id, group);
+    }
+
+    private OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
+        final SnapshotStore snapshots = SnapshotStore.open(snapshotDisk, storage.directory(), baseIndex);
+        if (!(group.machine() instanceof DiskStateMachine machine)) {
+            return new OpenFolder(snapshots, null);
+        }
+        try {
+            snapshots.createDirectory();
+        } catch (final IOException e) {
+            throw StorageException.of("the folder of a group cannot be created", storage.directory(), e);
+        }
+        return new OpenFolder(
+                snapshots,
+                new DiskState(
+                        machine,
+                        host.environment().disk(),
+                        storage.directory(),
+                        storage.identity(),
+                        snapshots::newestIndex));
+    }
+
+    private Runnable start(final HostedGroup group, final ReplicaStorage storage, final OpenFolder folder) {
+        group.loop.events().enter(group.id);
+        final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
+        if (folder.state() != null) {
+            recovery.useState(folder.state());
+        }
+        final Runnable serve = group.loop.start(group, recovery);
+        listed.put(group.id, group);
+        return serve;
+    }
+
+    @Override
+    public CompletableFuture<Void> remove(final int groupId) {
+        return operations.add(groupId, loopOf(groupId), () -> {
+            final HostedGroup group = listed.get(groupId);
+            return group == null
+                    ? CompletableFuture.completedFuture(null)
+                    : withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
+        });
+    }
+
+    /** Sends the clients of a stopped replica away, and waits until the other threads have released it. */
+    private CompletableFuture<Void> withdraw(final HostedGroup group, final CompletableFuture<Void> released) {
+        return CompletableFuture.runAsync(() -> host.clientPort().removeGroup(group.id), loops.get(0))
+                .thenCompose(none -> released);
+    }
+
+    /** Writes the tombstone. Only then may the state go: after a crash, the group would otherwise come back without it. */
+    private CompletableFuture<Void> bury(final HostedGroup group) {
+        final CompletableFuture<Void> deleted = new CompletableFuture<>();
+        final CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> unclosedRemovals++, worker)
+                .thenComposeAsync(
+                        none -> {
+                            group.loop.log().remove(group.id, () -> deleted.complete(null));
+                            return group.loop.whenDurable();
+                        },
+                        group.loop)
+                .thenRunAsync(
+                        () -> {
+                            unclosedRemovals--;
+                            unlist(group);
+                            CloseHelper.closeAll(group::deleteState, () -> closeMachine(group));
+                        },
+                        worker);
+        return CompletableFuture.allOf(closed, deleted);
+    }
+
+    /** Deletes the folders of removed groups, unless a state machine may still write to one. Only for the worker. */
+    int deleteFolders() throws Exception {
+        int work = 0;
+        for (int i = 0; i < loops.size() && unclosedRemovals == 0; i++) {
+            work += loops.get(i).log().cleaner().doWork();
+        }
+        return work;
+    }
+
+    private synchronized void unlist(final HostedGroup group) {
+        listed.remove(group.id);
+        for (final Total total : Total.values()) {
+            removedTotals[total.ordinal()] += total.of(group);
+        }
+    }
+
+    private void closeMachine(final HostedGroup group) {
+        opened.remove(group.id);
+        group.closeMachine();
+    }
+
+    /** Stops a replica after an error. Its state machine stays open, because a later removal must delete its state. */
+    private void onFailure(final Replica replica, final Throwable error) {
+        final HostedGroup group =
+                Objects.requireNonNull(listed.get(replica.parts().groupId()));
+        final CompletableFuture<Void> released = group.loop.stop(group);
+        report(group, error);
+        final CompletableFuture<Void> unused = operations.add(
+                group.id, group.loop, () -> find(group.id) == group ? withdraw(group, released) : released);
+    }
+
+    private void report(final HostedGroup group, final Throwable error) {
+        group.onFailed(error);
+        group.loop.events().enter(group.id);
+        NodeEvents.replicaFailed(nodeId, error);
+    }
+
+    @Override
+    public int[] groups() {
+        return listed.keySet().stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    /** Returns null if the group is not one of the {@link #groups}. */
+    public @Nullable HostedGroup find(final int groupId) {
+        return listed.get(groupId);
+    }
+
+    /** Returns the replicas that lead their groups. */
+    public List<ReplicaParts> leaders() {
+        return running().filter(HostedGroup::leads).toList();
+    }
+
+    Stream<HostedGroup> all() {
+        return listed.values().stream();
+    }
+
+    Stream<ReplicaParts> running() {
+        return all().filter(HostedGroup::isRunning)
+                .map(group -> Objects.requireNonNull(group.replica()).parts());
+    }
+
+    /** Returns a sum that includes the removed groups, so that it never falls. */
+    synchronized long total(final Total total) {
+        return removedTotals[total.ordinal()] + all().mapToLong(total::of).sum();
+    }
+
+    List<GroupLoop> loops() {
+        return loops;
+    }
+
+    /** Fails the open operations, because a loop has ended. */
+    void onLoopEnded() {
+        operations.close();
+    }
+
+    /** Closes all state machines. All threads of the host must have ended. */
+    @Override
+    public void close() {
+        CloseHelper.closeAll(opened.values().stream()
+                .<AutoCloseable>map(group -> group::closeMachine)
+                .toList());
+    }
+}

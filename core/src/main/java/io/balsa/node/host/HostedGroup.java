@@ -1,0 +1,123 @@
+package io.balsa.node.host;
+
+import io.balsa.consensus.Role;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.node.status.PublishedStatus.Figure;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group on this host, from its creation or the start of the host until its removal. It outlives a replica that fails.
+ *
+ * <p>Threading: any thread may call the public methods. {@link Groups} passes the object from thread to thread for the other ones.
+ */
+public final class HostedGroup {
+    final int id;
+    final GroupLoop loop;
+    final PublishedStatus published;
+    private final Membership firstMembers;
+    private final NodeStatus status;
+    private volatile @Nullable StateMachine machine;
+    private volatile @Nullable Replica replica;
+    private volatile @Nullable Throwable failure;
+    private volatile boolean isRunning;
+
+    HostedGroup(
+            final int id,
+            final Membership firstMembers,
+            final GroupLoop loop,
+            final PublishedStatus published,
+            final NodeStatus status) {
+        this.id = id;
+        this.firstMembers = firstMembers;
+        this.loop = loop;
+        this.published = published;
+        this.status = status;
+    }
+
+    static boolean leads(final ReplicaParts parts) {
+        return parts.status().get(Figure.ROLE) == Role.LEADER.ordinal();
+    }
+
+    /** A replica that is no member does not count: it waits to be added or removed. */
+    static boolean lacksLeader(final ReplicaParts parts) {
+        return parts.status().get(Figure.LEADER_ID) == 0
+                && parts.status().membership().contains(parts.config().nodeId());
+    }
+
+    public Membership firstMembers() {
+        return firstMembers;
+    }
+
+    public NodeStatus status() {
+        return status;
+    }
+
+    /** Returns the error that has stopped the replica or prevented its start, or null. */
+    public @Nullable Throwable failure() {
+        return failure;
+    }
+
+    /** Returns the replica, even after it has stopped; null if it has not started. */
+    public @Nullable Replica replica() {
+        return replica;
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    StateMachine machine() {
+        return Objects.requireNonNull(machine);
+    }
+
+    void onMachine(final StateMachine created) {
+        machine = created;
+    }
+
+    void onStarted(final Replica started) {
+        replica = started;
+        isRunning = true;
+    }
+
+    void onStopped() {
+        isRunning = false;
+    }
+
+    void onFailed(final Throwable error) {
+        failure = error;
+    }
+
+    /** Deletes what a state on disk keeps outside the group's folder. */
+    void deleteState() {
+        if (machine instanceof DiskStateMachine state) {
+            try {
+                state.delete();
+            } catch (final IOException e) {
+                throw new UncheckedIOException(
+                        "the group was removed, but its state could not be deleted: groupId=" + id, e);
+            }
+        }
+    }
+
+    /** Closes the state machine, once. No other thread may still use it. */
+    void closeMachine() {
+        final StateMachine open = machine;
+        final Replica stopped = replica;
+        machine = null;
+        if (open != null && stopped != null) {
+            CloseHelper.closeAll(stopped::closeTurns, stopped.parts().apply()::closeTimers, open);
+        } else {
+            CloseHelper.close(open);
+        }
+    }
+}

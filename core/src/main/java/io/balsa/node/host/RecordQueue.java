@@ -1,0 +1,92 @@
+package io.balsa.node.host;
+
+import io.balsa.pool.BufferPool;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A queue of typed records in one buffer from a pool. An empty queue holds no buffer. The caller limits its {@link #bytes}.
+ *
+ * <p>Threading: one thread at a time.
+ */
+final class RecordQueue {
+    private static final UnsafeBuffer NONE = new UnsafeBuffer(0, 0);
+    /** Length and type. */
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+    private final BufferPool pool;
+    private UnsafeBuffer buffer = NONE;
+    private int head;
+    private int tail;
+
+    RecordQueue(final BufferPool pool) {
+        this.pool = pool;
+    }
+
+    boolean isEmpty() {
+        return head == tail;
+    }
+
+    int bytes() {
+        return tail - head;
+    }
+
+    /** Adds a record, and returns the offset in {@link #buffer} at which the caller must write it. */
+    int claim(final int type, final int length) {
+        final int recordBytes = recordBytes(length);
+        if (tail + recordBytes > buffer.capacity()) {
+            // Leave half as much room as is copied, so that each byte is copied only a few times.
+            final int used = bytes();
+            final UnsafeBuffer next = pool.take(used + used / 2 + recordBytes);
+            next.putBytes(0, buffer, head, used);
+            clear();
+            buffer = next;
+            tail = used;
+        }
+        buffer.putInt(tail, length);
+        buffer.putInt(tail + Integer.BYTES, type);
+        tail += recordBytes;
+        return tail - recordBytes + HEADER_BYTES;
+    }
+
+    void add(final int type, final DirectBuffer source, final int offset, final int length) {
+        final int at = claim(type, length);
+        buffer.putBytes(at, source, offset, length);
+    }
+
+    /** Returns the memory of the records, which is valid until the queue changes. */
+    UnsafeBuffer buffer() {
+        return buffer;
+    }
+
+    int firstType() {
+        return buffer.getInt(head + Integer.BYTES);
+    }
+
+    int firstOffset() {
+        return head + HEADER_BYTES;
+    }
+
+    int firstLength() {
+        return buffer.getInt(head);
+    }
+
+    void removeFirst() {
+        head += recordBytes(firstLength());
+        if (isEmpty()) {
+            clear();
+        }
+    }
+
+    void clear() {
+        pool.release(buffer);
+        buffer = NONE;
+        head = 0;
+        tail = 0;
+    }
+
+    private static int recordBytes(final int length) {
+        return BitUtil.align(HEADER_BYTES + length, Long.BYTES);
+    }
+}

@@ -1,0 +1,113 @@
+package io.balsa.node.host;
+
+import io.balsa.client.ClientPort;
+import io.balsa.client.IngressHandler;
+import io.balsa.client.IngressRing;
+import io.balsa.client.IngressRouter;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.pool.BufferPool;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the requests of a loop from the shared ring into a queue per group. So a request that must wait delays only its own group.
+ *
+ * <p>If a queue is full, the request's channel is <em>shed</em>: it ends like a broken connection, and the client sends its requests again.
+ * All later requests of that channel are discarded too, so that no command overtakes another.
+ *
+ * <p>Threading: the loop.
+ */
+final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler> {
+    /** A group takes at most this much per turn, and one request more, while other groups are ready. */
+    private static final int TURN_BYTES = 32 << 10;
+    /** All queues together may take this many times the limit of one. */
+    private static final long QUEUES_PER_POOL = 16;
+    /** A queue may have this length even if other groups have used up the pool. */
+    private static final int GRANTED_BYTES = 2 << 10;
+
+    private final LongHashSet shedIds = new LongHashSet();
+    private final AtomicLong shedCount = new AtomicLong();
+    private final IngressRing ingress;
+    private final Replicas replicas;
+    private final ClientPort port;
+    private final Executor portThread;
+    private final BufferPool pool;
+    private final int limitBytes;
+    private final int batch;
+    private @Nullable RecordQueue current;
+
+    RequestQueues(final NodeConfig config, final Loop loop, final ClientPort port, final Executor portThread) {
+        this.port = port;
+        this.portThread = portThread;
+        ingress = loop.ingress();
+        replicas = loop.replicas();
+        // The buffer of a queue can be three times as long as its records.
+        limitBytes = Math.min(config.getInt(NodeSetting.INGRESS_RING_BYTES), Integer.MAX_VALUE / 4);
+        batch = config.getInt(NodeSetting.INGRESS_BATCH);
+        pool = new BufferPool(QUEUES_PER_POOL * limitBytes);
+    }
+
+    /** Empties the ring, so that no request stays behind those of a group that floods. Returns the number of requests. */
+    int takeIn() {
+        if (!shedIds.isEmpty()) {
+            // In this order: a channel can add records until the port has closed it.
+            shedIds.removeIfLong(id -> !port.isOpen(id) && ingress.isEmpty());
+        }
+        return ingress.route(this, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public boolean onRecord(
+            final int groupId,
+            final long connectionId,
+            final int type,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (!shedIds.isEmpty() && shedIds.contains(connectionId)) {
+            return true;
+        }
+        final Slot slot = replicas.slot(groupId);
+        if (slot != null && slot.requests(pool).bytes() + length <= (pool.isExhausted() ? GRANTED_BYTES : limitBytes)) {
+            slot.requests(pool).add(type, buffer, offset, length);
+            slot.giveTurn();
+        } else {
+            shedIds.add(connectionId);
+            shedCount.incrementAndGet();
+            portThread.execute(() -> port.shed(connectionId));
+        }
+        return true;
+    }
+
+    /** Passes the requests of one turn to a replica. Returns the amount of work. */
+    int submit(final Slot slot, final long nowNs) {
+        current = slot.requests(pool);
+        return slot.replica().submit(this, nowNs);
+    }
+
+    @Override
+    public int applyAsInt(final IngressHandler handler) {
+        final RecordQueue queue = Objects.requireNonNull(current);
+        final int leftBytes = replicas.readyCount() > 1 ? Math.max(0, queue.bytes() - TURN_BYTES) : 0;
+        int count = 0;
+        while (count < batch
+                && queue.bytes() > leftBytes
+                && ingress.deliver(
+                        handler, queue.firstType(), queue.buffer(), queue.firstOffset(), queue.firstLength())) {
+            queue.removeFirst();
+            count++;
+        }
+        return count;
+    }
+
+    /** Returns how many channels were shed. Any thread may call this. */
+    long shedCount() {
+        return shedCount.get();
+    }
+}
