@@ -20,6 +20,7 @@
         <include>lib.sh</include>
         <include>log</include>
         <include>node</include>
+        <include>translate</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

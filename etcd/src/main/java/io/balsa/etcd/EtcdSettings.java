@@ -2,12 +2,19 @@ package io.balsa.etcd;
 
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.tls.TlsMode;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxRequestBytes maximum length of a request
  * @param maxTxnOperations maximum number of operations in a transaction
  * @param progressIntervalS seconds between notices about the progress of idle watches
+ * @param hosts addresses on which {@code port} is opened
+ * @param metricsUrls further ports, which serve only metrics and probes
+ * @param quotaBytes size at which the store rejects puts, 0 for none
+ * @param keptS automatic compaction keeps the changes of this many seconds, 0 for no such rule
+ * @param keptRevisions automatic compaction keeps this many revisions, 0 for no such rule
  * @param tls encrypts the port; null for plain connections
  */
 record EtcdSettings(
@@ -26,6 +38,11 @@ record EtcdSettings(
         int maxRequestBytes,
         int maxTxnOperations,
         int progressIntervalS,
+        List<String> hosts,
+        List<URI> metricsUrls,
+        long quotaBytes,
+        int keptS,
+        int keptRevisions,
         @Nullable ServerTls tls) {
     static final String PREFIX = "etcd.";
 
@@ -34,9 +51,24 @@ record EtcdSettings(
     private static final String MAX_REQUEST_BYTES = PREFIX + "max.request.bytes";
     private static final String MAX_TXN_OPERATIONS = PREFIX + "max.txn.operations";
     private static final String PROGRESS_INTERVAL = PREFIX + "watch.progress.s";
+    private static final String BIND = PREFIX + "bind";
+    private static final String METRICS_URLS = PREFIX + "metrics.urls";
+    private static final String QUOTA = PREFIX + "quota.bytes";
+    private static final String KEPT_S = PREFIX + "compaction.keep.s";
+    private static final String KEPT_REVISIONS = PREFIX + "compaction.keep.revisions";
 
     /** All keys except those of {@link ServerTls}. */
-    static final List<String> KEYS = List.of(PORT, ADDRESSES, MAX_REQUEST_BYTES, MAX_TXN_OPERATIONS, PROGRESS_INTERVAL);
+    static final List<String> KEYS = List.of(
+            PORT,
+            ADDRESSES,
+            MAX_REQUEST_BYTES,
+            MAX_TXN_OPERATIONS,
+            PROGRESS_INTERVAL,
+            BIND,
+            METRICS_URLS,
+            QUOTA,
+            KEPT_S,
+            KEPT_REVISIONS);
 
     private static final int DEFAULT_PROGRESS_INTERVAL_S = 600;
     private static final int MAX_PROGRESS_INTERVAL_S = 86_400;
@@ -48,6 +80,10 @@ record EtcdSettings(
     private static final int MOST_REQUEST_BYTES = 7 << 20;
 
     private static final int MAX_PORT = 65_535;
+    private static final String HOST = "([\\w.-]+|\\[[\\w:.%]+])";
+    private static final Pattern BYTES = Pattern.compile("(\\d{1,18})|(\\d{1,9})([kmg])");
+    /** An empty store already uses some pages, and a compaction frees only whole pages. */
+    private static final long LEAST_QUOTA_BYTES = 1 << 20;
 
     /**
      * Reads the settings.
@@ -76,7 +112,17 @@ record EtcdSettings(
                 number(properties, MAX_TXN_OPERATIONS, DEFAULT_MAX_TXN_OPERATIONS, Short.MAX_VALUE),
                 Math.max(
                         1, number(properties, PROGRESS_INTERVAL, DEFAULT_PROGRESS_INTERVAL_S, MAX_PROGRESS_INTERVAL_S)),
+                properties.containsKey(BIND)
+                        ? list(properties, BIND, HOST, "HOST,HOST without ports")
+                        : List.of(node.listening().host()),
+                list(properties, METRICS_URLS, "https?://" + HOST + ":\\d{1,5}/?", "http://HOST:PORT").stream()
+                        .map(URI::create)
+                        .toList(),
+                quotaBytes(properties.getProperty(QUOTA, "0")),
+                number(properties, KEPT_S, 0, Integer.MAX_VALUE),
+                number(properties, KEPT_REVISIONS, 0, Integer.MAX_VALUE),
                 ServerTls.of(properties));
+        settings.checkPorts(node);
         if (settings.tls == null && node.tls().mode() == TlsMode.REQUIRED) {
             throw new IllegalArgumentException("the port for etcd clients would not be encrypted, but the node"
                     + " requires TLS: " + PORT + "=" + port + "; set " + String.join(", ", ServerTls.KEYS));
@@ -89,6 +135,53 @@ record EtcdSettings(
                             + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
         }
         return settings;
+    }
+
+    private void checkPorts(final NodeConfig node) {
+        final List<Integer> taken = new ArrayList<>(List.of(
+                node.listening().peerPort(), node.listening().clientPort(), node.getInt(NodeSetting.MONITORING_PORT)));
+        if (port != 0 && taken.contains(port) && hosts.contains(node.listening().host())) {
+            throw new IllegalArgumentException(
+                    "the node already uses this port: " + PORT + "=" + port + "; choose another etcd.port");
+        }
+        taken.add(port);
+        for (final URI url : metricsUrls) {
+            if (url.getPort() < 1
+                    || url.getPort() > MAX_PORT
+                    || taken.contains(url.getPort())
+                    || (tls == null && url.getScheme().equals("https"))) {
+                throw new IllegalArgumentException("bad setting: " + METRICS_URLS + "=" + url
+                        + "; use a port that the node does not use yet, and https only with " + PREFIX
+                        + "tls.certificate");
+            }
+        }
+    }
+
+    private static List<String> list(
+            final Properties properties, final String key, final String pattern, final String form) {
+        final String text = properties.getProperty(key);
+        final List<String> items = text == null
+                ? List.of()
+                : Stream.of(text.split(",", -1)).map(String::strip).distinct().toList();
+        if (!items.stream().allMatch(item -> item.matches(pattern))) {
+            throw new IllegalArgumentException(
+                    "bad setting: " + key + "=" + text + "; write " + form + ", and an IPv6 address in brackets");
+        }
+        return items;
+    }
+
+    private static long quotaBytes(final String text) {
+        final Matcher parts = BYTES.matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (parts.matches()) {
+            final long bytes = parts.group(1) != null
+                    ? Long.parseLong(parts.group(1))
+                    : Long.parseLong(parts.group(2)) << (10 * " kmg".indexOf(parts.group(3)));
+            if (bytes == 0 || bytes >= LEAST_QUOTA_BYTES) {
+                return bytes;
+            }
+        }
+        throw new IllegalArgumentException(
+                "bad setting: " + QUOTA + "=" + text + "; use at least 1m, such as 2g, or 0 for no quota");
     }
 
     /** Returns the address at which clients reach the gateway of a member, null if it is not known. */

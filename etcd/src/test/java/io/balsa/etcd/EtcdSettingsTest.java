@@ -47,6 +47,13 @@ final class EtcdSettingsTest {
                 "etcd.port|x|etcd.port=x",
                 "etcd.addresses|one:1|etcd.addresses=one:1",
                 "etcd.max.request.bytes|8000000|etcd.max.request.bytes=8000000",
+                "etcd.port|2|already uses this port",
+                "etcd.bind|one:2379|etcd.bind=one:2379",
+                "etcd.quota.bytes|2GB|etcd.quota.bytes=2GB",
+                "etcd.quota.bytes|1023k|at least 1m",
+                "etcd.compaction.keep.s|1h|etcd.compaction.keep.s=1h",
+                "etcd.metrics.urls|http://one:2379|etcd.metrics.urls=http://one:2379",
+                "etcd.metrics.urls|https://one:2381|https only with",
                 "etcd.prot|1|unknown setting: etcd.prot",
                 "etcd.tls.key|a|setting missing: etcd.tls.certificate"
             })

@@ -1,0 +1,323 @@
+package io.balsa.etcd.flags;
+
+import io.balsa.node.Member;
+import io.balsa.node.NodeSetting;
+import io.balsa.tls.NodeCertificate;
+import io.balsa.tls.TlsMode;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Translates the flags of one etcd member. Each flag becomes a setting, or is named in a comment. */
+final class FlagTranslation {
+    /** Flags for parts of etcd that Balsa lacks, or for behaviour that it always has. */
+    private static final Pattern NEEDLESS = Pattern.compile(
+            "(experimental-)?(backend-.*|compaction-.*|enable-lease-checkpoint.*|.*defrag.*"
+                    + "|initial-corrupt-check|corrupt-check-time|compact-hash-check-.*|txn-mode-.*|initial-election-tick-advance"
+                    + "|initial-cluster-state|pre-vote|strict-reconfig-check|enable-grpc-gateway|metrics|max-(wals|snapshots)|v2-deprecation"
+                    + "|discovery-fallback|proxy-.*|unsupported-arch|self-signed-cert-validity|peer-client-cert-auth|snapshot-count)");
+
+    /** Advice by the pattern of a flag. */
+    private static final Map<String, String> ADVICE = Map.of(
+            ".*log.*", "the node logs to standard error",
+            "discovery.*", "list the members in --initial-cluster",
+            ".*(crl-file|allowed-.*|host-whitelist)",
+                    "Balsa does NOT apply this restriction; use an authority that signs only allowed certificates",
+            "cipher-suites|tls-m..-version",
+                    "use Java's properties jdk.tls.server.cipherSuites and jdk.tls.server.protocols",
+            "auth-token.*|bcrypt-cost", "Balsa has its own tokens, which last twelve hours after their last use",
+            "enable-v2.*", "Balsa serves only version 3 of the API",
+            "wal-dir", "the log is in data.dir",
+            "listen-client-http-urls", "etcd.port serves gRPC and JSON",
+            "force-new-cluster", "use: balsa backup recover");
+
+    private static final Pattern URL = Pattern.compile("(https?)://([^/:\\s]+|\\[[^/\\s]+]):(\\d{1,5})/?");
+    private static final Pattern TIME = Pattern.compile("(\\d*\\.?\\d+)(ns|us|ms|s|m|h)");
+    private static final Map<String, Double> SECONDS =
+            Map.of("ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3600.0);
+    private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+    private static final long MOST_REQUEST_BYTES = 7 << 20;
+
+    private record Url(boolean isTls, String host, int port) {}
+
+    /** The flags that are not translated yet. */
+    private final Map<String, String> flags;
+
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /**
+     * @param givenClusterId 0 to derive the id from the flags, so that members with different lists reject each other
+     * @param portOffset distance from a member's peer port to its port for Balsa's own clients
+     * @throws IllegalArgumentException if a flag has an invalid value; the message names it
+     */
+    FlagTranslation(final Map<String, String> given, final long givenClusterId, final int portOffset) {
+        flags = new TreeMap<>(given);
+        flags.values().removeIf(String::isEmpty);
+        final String name = take("name", "default");
+        final String peerUrls = take("initial-advertise-peer-urls", "http://localhost:2380");
+        final NavigableMap<String, Url> peers = peers(take("initial-cluster", name + "=" + peerUrls.split(",", 2)[0]));
+        final Url own = peers.get(name);
+        if (own == null) {
+            throw new IllegalArgumentException("this member is not in --initial-cluster: --name=" + name + ", members="
+                    + peers.keySet() + "; add the right --name after --");
+        }
+        final List<Member> members = new ArrayList<>();
+        peers.values()
+                .forEach(url -> members.add(new Member(members.size() + 1, url.host, url.port, url.port + portOffset)));
+        final long derivedId =
+                Integer.toUnsignedLong((take("initial-cluster-token", "etcd-cluster") + members).hashCode()) + 1;
+        final long clusterId = givenClusterId == 0 ? derivedId : givenClusterId;
+        final int nodeId = peers.headMap(name).size() + 1;
+        lines.add("# Translated from the etcd member " + name + ". The node ids follow the order of the names: "
+                + peers.keySet());
+        warn(
+                "compare members with 'etcdctl member list': etcd does not update --initial-cluster. All nodes need the same list");
+        set("cluster.id", clusterId);
+        set("node.id", nodeId);
+        set("members", members.stream().map(Member::toString).collect(Collectors.joining(",")));
+        lines.add("# Beside etcd's directory, which stays unchanged.");
+        set("data.dir", take("data-dir", name + ".etcd").replaceAll("/+$", "") + "-balsa");
+        final List<Url> listening = urls("listen-peer-urls", "http://" + own.host + ":" + own.port);
+        final Url bound = listening.stream()
+                .filter(url -> url.host.equals(own.host))
+                .findFirst()
+                .orElse(listening.get(0));
+        set("bind", bound.host + ":" + bound.port + ":" + (own.port + portOffset));
+        final boolean isClientTls = translateClients(own, members);
+        translatePeerTls(own.isTls, isClientTls, NodeCertificate.name(clusterId, nodeId));
+        translateLimits();
+        translateTimes();
+        flags.forEach(this::explain);
+    }
+
+    /** Returns the lines of a properties file. */
+    List<String> lines() {
+        return lines.stream()
+                .map(line -> line.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r"))
+                .toList();
+    }
+
+    /** Returns what the operator must look at. The lines contain the same as comments. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    private NavigableMap<String, Url> peers(final String list) {
+        final NavigableMap<String, Url> peers = new TreeMap<>();
+        for (final String entry : list.split(",", -1)) {
+            final String[] parts = entry.strip().split("=", 2);
+            if (parts.length != 2) {
+                throw bad("initial-cluster", list, "NAME=URL,NAME=URL");
+            }
+            if (peers.putIfAbsent(parts[0], url("initial-cluster", parts[1])) != null) {
+                warn("not translated: " + entry + " in --initial-cluster; a member has one address");
+            }
+        }
+        return peers;
+    }
+
+    /** Returns whether clients use TLS. */
+    private boolean translateClients(final Url own, final List<Member> members) {
+        final List<Url> listening = urls("listen-client-urls", "http://localhost:2379");
+        final Url main = listening.stream().filter(Url::isTls).findFirst().orElse(listening.get(0));
+        final Predicate<Url> fits = url -> url.isTls == main.isTls && url.port == main.port;
+        final List<String> hosts =
+                listening.stream().filter(fits).map(Url::host).distinct().toList();
+        set("etcd.port", main.port);
+        set("etcd.bind", String.join(",", hosts));
+        listening.stream()
+                .filter(fits.negate())
+                .forEach(url -> warn("not translated: " + url.host + ":" + url.port
+                        + " in --listen-client-urls; all addresses have one port and one scheme"));
+        final List<Url> advertised = urls("advertise-client-urls", "http://" + own.host + ":" + main.port);
+        if (members.size() == 1) {
+            set("etcd.addresses", "1=" + advertised.get(0).host + ":" + advertised.get(0).port);
+        } else if (advertised.stream().noneMatch(url -> url.host.equals(own.host) && url.port == main.port)
+                || members.stream().map(Member::host).distinct().count() < members.size()) {
+            warn(
+                    "not translated: --advertise-client-urls; list the addresses of all members: etcd.addresses=1=HOST:PORT,2=HOST:PORT");
+        }
+        copy("listen-metrics-urls", "etcd.metrics.urls");
+        if (main.isTls) {
+            require("cert-file", "etcd.tls.certificate");
+            require("key-file", "etcd.tls.key");
+            // etcd requires client certificates with either flag.
+            if (isOn("client-cert-auth") || flags.containsKey("trusted-ca-file")) {
+                require("trusted-ca-file", "etcd.tls.authorities");
+            }
+        }
+        return main.isTls;
+    }
+
+    private void translatePeerTls(final boolean isPeerTls, final boolean isClientTls, final String nodeName) {
+        if (!isPeerTls && !isClientTls) {
+            warn(
+                    "the second port in bind is new. It serves Balsa's own clients and the other members: protect it like etcd.port");
+            return;
+        }
+        // Also if etcd's peers had no TLS: the port for Balsa's own clients would offer the data without a certificate.
+        set("tls.mode", TlsMode.REQUIRED);
+        warn("tls.certificate needs the subject alternative name URI:" + nodeName + "; see docs/operate/security.md");
+        require("peer-cert-file", "tls.certificate");
+        require("peer-key-file", "tls.key");
+        require("peer-trusted-ca-file", "tls.authorities");
+        if (!isClientTls) {
+            warn(
+                    "a node that requires TLS has no plain port; set etcd.tls.certificate and etcd.tls.key, or tls.mode=OPTIONAL");
+        }
+    }
+
+    private void translateLimits() {
+        final long given = number("quota-backend-bytes");
+        final long quotaBytes = given == 0 ? DEFAULT_QUOTA_BYTES : given;
+        setPositive("etcd.quota.bytes", quotaBytes);
+        if (quotaBytes > DEFAULT_QUOTA_BYTES) {
+            warn("all data is in memory; for this quota, put -XX:MaxDirectMemorySize=" + (quotaBytes >> 19)
+                    + "m into BALSA_NODE_FLAGS");
+        }
+        final long requestBytes = number("max-request-bytes");
+        setPositive("etcd.max.request.bytes", Math.min(requestBytes, MOST_REQUEST_BYTES));
+        if (requestBytes > MOST_REQUEST_BYTES) {
+            warn("lowered to Balsa's maximum: --max-request-bytes=" + requestBytes);
+        }
+        copy("max-txn-ops", "etcd.max.txn.operations");
+        if (isOn("unsafe-no-fsync")) {
+            set("sync.policy", "NEVER");
+        }
+    }
+
+    private void translateTimes() {
+        final long heartbeatMs = number("heartbeat-interval");
+        final long electionMs = number("election-timeout");
+        if (heartbeatMs > 0 || electionMs > 0) {
+            final long tickMs = NodeSetting.TICK_MS.defaultValue();
+            set(NodeSetting.HEARTBEAT_TICKS.key(), Math.max(1, (heartbeatMs > 0 ? heartbeatMs : 100) / tickMs));
+            set(NodeSetting.ELECTION_TICKS.key(), Math.max(2, (electionMs > 0 ? electionMs : 1000) / tickMs));
+        }
+        final String progress = "watch-progress-notify-interval";
+        setPositive(
+                "etcd.watch.progress.s", Math.max(seconds(progress, "ns"), seconds("experimental-" + progress, "ns")));
+        final String mode = take("auto-compaction-mode", "periodic");
+        switch (mode) {
+            case "periodic" -> setPositive("etcd.compaction.keep.s", seconds("auto-compaction-retention", "h"));
+            case "revision" -> setPositive("etcd.compaction.keep.revisions", number("auto-compaction-retention"));
+            default -> throw bad("auto-compaction-mode", mode, "periodic or revision");
+        }
+    }
+
+    private void explain(final String flag, final String value) {
+        final String text = "--" + flag + "=" + (flag.contains("password") ? "..." : value);
+        if (NEEDLESS.matcher(flag).matches() || value.matches("false|off")) {
+            lines.add("# Not needed: " + text);
+        } else {
+            warn("not translated: " + text + "; "
+                    + ADVICE.entrySet().stream()
+                            .filter(advice -> flag.matches(advice.getKey()))
+                            .map(Map.Entry::getValue)
+                            .findFirst()
+                            .orElse("Balsa has no such setting"));
+        }
+    }
+
+    private String take(final String flag, final String defaultValue) {
+        final String value = Objects.requireNonNullElse(flags.remove(flag), defaultValue);
+        if (value.contains("$")) {
+            throw bad(flag, value, "its value without variables");
+        }
+        return value;
+    }
+
+    private boolean isOn(final String flag) {
+        final String value = take(flag, "false");
+        if (!value.matches("(?i)true|t|1|false|f|0")) {
+            throw bad(flag, value, "true or false");
+        }
+        return value.matches("(?i)true|t|1");
+    }
+
+    private long number(final String flag) {
+        final String value = take(flag, "0");
+        try {
+            return new BigDecimal(value).longValueExact();
+        } catch (final NumberFormatException | ArithmeticException e) {
+            throw bad(flag, value, "a whole number");
+        }
+    }
+
+    /** Reads a time such as {@code 1h30m}, rounded up. {@code unit} applies to a bare number. */
+    private long seconds(final String flag, final String unit) {
+        final String value = take(flag, "0");
+        final Matcher parts = TIME.matcher(value.matches("\\d+") ? value + unit : value);
+        if (!parts.replaceAll("").isEmpty()) {
+            throw bad(flag, value, "a time such as 1h30m");
+        }
+        final double seconds = parts.reset()
+                .results()
+                .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
+                .sum();
+        return (Math.round(seconds * 1000) + 999) / 1000;
+    }
+
+    private List<Url> urls(final String flag, final String defaultValue) {
+        final List<Url> urls = new ArrayList<>();
+        for (final String text : take(flag, defaultValue).split(",", -1)) {
+            if (text.startsWith("unix")) {
+                warn("not translated: " + text + " in --" + flag + "; Balsa listens only on TCP");
+            } else {
+                urls.add(url(flag, text));
+            }
+        }
+        return urls.isEmpty() ? List.of(url(flag, defaultValue)) : urls;
+    }
+
+    private static Url url(final String flag, final String text) {
+        final Matcher parts = URL.matcher(text.strip());
+        if (!parts.matches()) {
+            throw bad(flag, text, "http://HOST:PORT or https://HOST:PORT");
+        }
+        return new Url(parts.group(1).equals("https"), parts.group(2), Integer.parseInt(parts.group(3)));
+    }
+
+    private void copy(final String flag, final String key) {
+        if (flags.containsKey(flag)) {
+            set(key, take(flag, ""));
+        }
+    }
+
+    /** Without the flag, the setting is empty. The node then does not start, instead of running with less protection. */
+    private void require(final String flag, final String key) {
+        if (!flags.containsKey(flag)) {
+            warn("the node needs " + key + ", but etcd has no --" + flag + "; name a PEM file");
+        }
+        set(key, take(flag, ""));
+    }
+
+    private void setPositive(final String key, final long value) {
+        if (value > 0) {
+            set(key, value);
+        }
+    }
+
+    private void set(final String key, final Object value) {
+        lines.add(key + "=" + value);
+    }
+
+    private void warn(final String text) {
+        lines.add("# CHECK: " + text);
+        warnings.add(text);
+    }
+
+    private static IllegalArgumentException bad(final String flag, final String value, final String expected) {
+        return new IllegalArgumentException("bad flag of etcd: --" + flag + "=" + value + "; write " + expected);
+    }
+}
