@@ -18,39 +18,44 @@ public final class MetricsText {
     public static String of(final int nodeId, final List<Metric> metrics) {
         final String label = "node_id=\"" + nodeId + "\"";
         final StringBuilder text = new StringBuilder(1 << 14);
-        for (final Metric metric : metrics) {
-            if (metric instanceof Metric.Counter counter) {
-                appendHead(text, metric, "counter");
-                append(text, metric.name(), label, counter.value().getAsDouble());
-            } else if (metric instanceof Metric.Gauge gauge) {
-                appendHead(text, metric, "gauge");
-                append(text, metric.name(), label, gauge.value().getAsDouble());
-            } else if (metric instanceof Metric.Times times) {
-                appendHead(text, metric, "histogram");
-                append(text, metric.name(), label, times.histogram().read());
-            }
-        }
+        metrics.forEach(metric -> append(text, metric.name(), label, metric));
         return text.toString();
     }
 
-    private static void appendHead(final StringBuilder text, final Metric metric, final String type) {
-        text.append("# HELP ").append(metric.name()).append(' ').append(metric.help());
-        text.append("\n# TYPE ").append(metric.name()).append(' ').append(type).append('\n');
+    /** Appends the lines that precede the values of a metric. */
+    public static void appendHead(final StringBuilder text, final String name, final String help, final String type) {
+        text.append("# HELP ").append(name).append(' ').append(help);
+        text.append("\n# TYPE ").append(name).append(' ').append(type).append('\n');
+    }
+
+    /** Appends a whole metric under the given name. */
+    public static void append(final StringBuilder text, final String name, final String labels, final Metric metric) {
+        if (metric instanceof Metric.Counter counter) {
+            appendHead(text, name, metric.help(), "counter");
+            append(text, name, labels, counter.value().getAsDouble());
+        } else if (metric instanceof Metric.Gauge gauge) {
+            appendHead(text, name, metric.help(), "gauge");
+            append(text, name, labels, gauge.value().getAsDouble());
+        } else if (metric instanceof Metric.Times times) {
+            appendHead(text, name, metric.help(), "histogram");
+            append(text, name, labels, times.histogram().read());
+        }
     }
 
     /** Appends the cumulative count for each bucket, as the format requires. */
-    private static void append(
+    public static void append(
             final StringBuilder text, final String name, final String label, final TimeDistribution times) {
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
-            final String limit = ",le=\"" + TimeDistribution.limitSeconds(bucket) + "\"";
+            final String limit = (label.isEmpty() ? "" : ",") + "le=\"" + TimeDistribution.limitSeconds(bucket) + "\"";
             append(text, name + "_bucket", label + limit, (double) times.countUpTo(bucket));
         }
         append(text, name + "_sum", label, times.sumNs() / 1e9);
         append(text, name + "_count", label, (double) times.count());
     }
 
-    private static void append(final StringBuilder text, final String name, final String labels, final double value) {
-        text.append(name).append('{').append(labels).append("} ");
+    /** Appends one value. The labels may be empty. */
+    public static void append(final StringBuilder text, final String name, final String labels, final double value) {
+        text.append(name).append(labels.isEmpty() ? " " : "{" + labels + "} ");
         if (value == Math.rint(value) && Math.abs(value) < 1L << 53) {
             text.append((long) value);
         } else {

@@ -89,6 +89,18 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         }
     }
 
+    /** @throws IllegalArgumentException if the certificate of the key has expired, or is not valid yet */
+    void checkDates() {
+        try {
+            ((X509Certificate) identity(read()).chain()[0]).checkValidity();
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalArgumentException(
+                    "the certificate is not valid now: file=" + certificate + ", " + e.getMessage()
+                            + "; renew it, or correct the clock",
+                    e);
+        }
+    }
+
     private static Certificate[] certificates(final String setting, final Path file, final byte[] bytes) {
         try {
             final CertificateFactory factory = CertificateFactory.getInstance("X.509");

@@ -58,8 +58,8 @@ public final class TlsConfig {
      * Creates settings with PEM files. {@link #over} reads the files, and they are read again when they change. New connections then use
      * the new content.
      *
-     * @param certificate the certificate of this node or client, followed by intermediate certificates
-     * @param key the private key of this certificate, in PKCS #8 form without a password
+     * @param certificate the certificate of this node or client, and intermediate certificates, in any order
+     * @param key the private key of this certificate, in PKCS #8, PKCS #1 or SEC 1 form without a password
      * @param authorities the certificates of the trusted authorities
      */
     public static TlsConfig ofFiles(
@@ -146,6 +146,15 @@ public final class TlsConfig {
                     "setting missing: " + key + "; with this tls.mode, the setting must name a PEM file");
         }
         return PathText.parse(value);
+    }
+
+    /**
+     * Throws an {@link IllegalArgumentException} if a certificate has expired, or is not valid yet.
+     *
+     * @hidden only gateways use it
+     */
+    public static void checkDates(final Path certificate, final Path key) {
+        new PemFiles(certificate, key, certificate).checkDates();
     }
 
     /** Returns the mode. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind whether a call has one or many requests, and one or many answers
  * @param paths paths of the method in the JSON API
  * @param handler starts a call
+ * @param counts the calls so far
  * @param <Q> type of the requests
  * @param <A> type of the answers
  */
@@ -27,7 +28,8 @@ record ApiMethod<Q extends Record, A extends Record>(
         List<String> paths,
         MessageType<Q> requestType,
         MessageType<A> answerType,
-        Function<ApiCall<A>, ApiCall.Listener<Q>> handler) {
+        Function<ApiCall<A>, ApiCall.Listener<Q>> handler,
+        CallCounts counts) {
 
     /**
      * Creates a method with one request and one answer.
@@ -46,7 +48,8 @@ record ApiMethod<Q extends Record, A extends Record>(
                 List.of(path),
                 MessageType.of(requestType),
                 MessageType.of(answerType),
-                call -> new UnaryListener<>(call, handler));
+                call -> new UnaryListener<>(call, handler),
+                new CallCounts());
     }
 
     /** Creates a method that returns a stream of answers. Depending on {@code kind}, it may also take a stream of requests. */
@@ -58,7 +61,13 @@ record ApiMethod<Q extends Record, A extends Record>(
             final Class<A> answerType,
             final Function<ApiCall<A>, ApiCall.Listener<Q>> handler) {
         return new ApiMethod<>(
-                name, kind, List.of(path), MessageType.of(requestType), MessageType.of(answerType), handler);
+                name,
+                kind,
+                List.of(path),
+                MessageType.of(requestType),
+                MessageType.of(answerType),
+                handler,
+                new CallCounts());
     }
 
     /** Returns a future for the answer that is computed from {@code result}. Cancelling the returned future also cancels {@code result}. */
@@ -75,15 +84,22 @@ record ApiMethod<Q extends Record, A extends Record>(
 
     /** Adds an older path of the method in the JSON API. */
     ApiMethod<Q, A> alsoAt(final String path) {
-        return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler);
+        return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler, counts);
     }
 
     /** Adds a check before each call. To reject a call, the check throws an exception that contains the status. */
     ApiMethod<Q, A> checking(final Consumer<ApiCall<?>> check) {
-        return new ApiMethod<>(name, kind, paths, requestType, answerType, call -> {
-            check.accept(call);
-            return handler.apply(call);
-        });
+        return new ApiMethod<>(
+                name,
+                kind,
+                paths,
+                requestType,
+                answerType,
+                call -> {
+                    check.accept(call);
+                    return handler.apply(call);
+                },
+                counts);
     }
 
     /**

@@ -49,7 +49,9 @@ final class ApiServer implements AutoCloseable {
     private final EventLoopGroup workers;
     private final MessageMemory memory;
     private final GrpcServer grpc;
-    private final Channel listener;
+    private final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final Connections clients;
+    private final Supplier<HttpDetector> pageDetectors;
     private final int port;
     /** The open connections. After this channel group is closed, it closes each new connection at once. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
@@ -68,7 +70,7 @@ final class ApiServer implements AutoCloseable {
             final EtcdSettings settings,
             final Consumer<Channel> securing,
             final List<ApiMethod<?, ?>> methods,
-            final Map<String, Supplier<HttpPage>> pages)
+            final Map<String, HttpPage.Source> pages)
             throws IOException {
         workers = new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory("balsa-etcd", true), NioIoHandler.newFactory());
@@ -80,21 +82,43 @@ final class ApiServer implements AutoCloseable {
         final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
         final Supplier<HttpDetector> detectors = () -> new HttpDetector(
                 grpc::serve, channel -> HttpCalls.serve(channel, maxMessageBytes, memory, methodsByPath, pages));
+        clients = new Connections(securing, detectors, connections);
+        pageDetectors = () ->
+                new HttpDetector(ApiServer::stop, channel -> HttpCalls.serve(channel, 0, memory, Map.of(), pages));
+        port = bind(address, clients);
+        final Future<?> unused = workers.scheduleWithFixedDelay(logging(this::sweep), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Opens the port on another address, too. A failure closes the server. */
+    void listen(final String host) throws IOException {
+        bind(new InetSocketAddress(host, port), clients);
+    }
+
+    /** Opens a port that serves only the pages. A failure closes the server. */
+    void listenForPages(final InetSocketAddress address, final Consumer<Channel> securing) throws IOException {
+        bind(address, new Connections(securing, pageDetectors, connections));
+    }
+
+    private int bind(final InetSocketAddress address, final Connections handler) throws IOException {
         final ChannelFuture bound = new ServerBootstrap()
                 .group(workers)
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(new Connections(securing, detectors, connections))
+                .childHandler(handler)
                 .bind(address)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            stopWorkers();
-            throw new IOException(bound.cause().toString(), bound.cause());
+            close(0);
+            throw new IOException("address=" + address + ", cause=" + bound.cause(), bound.cause());
         }
-        listener = bound.channel();
-        port = ((InetSocketAddress) listener.localAddress()).getPort();
-        final Future<?> unused = workers.scheduleWithFixedDelay(logging(this::sweep), 1, 1, TimeUnit.SECONDS);
+        listeners.add(bound.channel());
+        return ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    }
+
+    /** Closes each open connection when its accepted calls have finished. */
+    void disconnect() {
+        connections.forEach(channel -> HttpCalls.execute(channel, () -> stop(channel)));
     }
 
     /** Makes a periodic task log its failures. A timer would discard the exception, and never run the task again. */
@@ -139,8 +163,8 @@ final class ApiServer implements AutoCloseable {
         }
         // Close the channels first. A Netty thread that is busy when it is told to stop may end without closing its
         // channels.
-        listener.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
-        connections.forEach(channel -> HttpCalls.execute(channel, () -> stop(channel)));
+        listeners.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
+        disconnect();
         connections.newCloseFuture().awaitUninterruptibly(timeoutMs);
         connections.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
         stopWorkers();

@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.etcd.ClusterMessages.ClusterMember;
@@ -14,11 +15,15 @@ import io.balsa.etcd.ClusterMessages.MemberRemoveRequest;
 import io.balsa.etcd.ClusterMessages.MemberUpdateRequest;
 import io.balsa.etcd.ClusterMessages.MembersResponse;
 import io.balsa.etcd.KvMessages.ResponseHeader;
+import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
+import io.balsa.tls.TlsMode;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -28,13 +33,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service {@code etcdserverpb.Cluster}: the members of the cluster.
  *
- * <p>The ids of the members are the node ids of Balsa. A new node that is not listed in the settings is first added as a learner. It has no
- * name and no address until it has started and announced its address.
+ * <p>The ids of the members are the node ids of Balsa. A new node that is not listed in the settings is first added as a learner. Until it
+ * announces its address, it has no name, and the members keep the URLs of the request as its label.
  */
 final class ClusterService {
+    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
     private static final String NAME = "etcdserverpb.Cluster/";
     private static final String PATH = "/v3/cluster/member/";
-    private static final Pattern PEER_URL = Pattern.compile("https?://[^/\\s]+:\\d{1,5}");
+    private static final Pattern PEER_URL = Pattern.compile("https?://[!-~&&[^/,]]+:\\d{1,5}");
+    private static final int LABEL_TIMEOUT_MS = 2000;
 
     private final RaftNode node;
     private final StoreAccess access;
@@ -63,7 +70,9 @@ final class ClusterService {
                         PATH + "list",
                         MemberListRequest.class,
                         MembersResponse.class,
-                        (call, request) -> CompletableFuture.completedFuture(members())),
+                        (call, request) -> request.linearizable()
+                                ? access.catchUp().thenApply(done -> members())
+                                : CompletableFuture.completedFuture(members())),
                 ApiMethod.unary(
                         NAME + "MemberAdd",
                         PATH + "add",
@@ -110,7 +119,12 @@ final class ClusterService {
                 .filter(member -> member.nodeId() == nodeId)
                 .findFirst()
                 .map(member -> message(member, isLearner))
-                .orElseGet(() -> new ClusterMember(nodeId, "", List.of(), List.of(), isLearner));
+                .orElseGet(() -> new ClusterMember(nodeId, "", labelOf(nodeId), List.of(), isLearner));
+    }
+
+    private List<String> labelOf(final int nodeId) {
+        final String label = node.addresses().labels().get(nodeId);
+        return label == null ? List.of() : List.of(label.split(",", -1));
     }
 
     private ClusterMember message(final Member member, final boolean isLearner) {
@@ -125,38 +139,65 @@ final class ClusterService {
                 isLearner);
     }
 
-    private static String peerUrl(final Member member) {
-        return "http://" + member.host() + ":" + member.peerPort();
+    private String peerUrl(final Member member) {
+        final String host = member.host().contains(":") && !member.host().startsWith("[")
+                ? "[" + member.host() + "]"
+                : member.host();
+        return (node.tls().mode() == TlsMode.OFF ? "http://" : "https://") + host + ":" + member.peerPort();
+    }
+
+    /** Returns whether a request names the host and the port of a URL. */
+    private static boolean names(final MemberAddRequest request, final String url) {
+        return request.peerUrls().stream().anyMatch(given -> given.endsWith(url.substring(url.indexOf("://"))));
     }
 
     private CompletableFuture<MemberAddResponse> add(final @Nullable String token, final MemberAddRequest request) {
-        if (request.peerUrls().isEmpty() || !request.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate())) {
+        if (request.peerUrls().isEmpty()
+                || String.join(",", request.peerUrls()).length() >= Announcement.MAX_ADDRESS_BYTES
+                || !request.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate())) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("etcdserver: given member URLs are invalid")
                     .asRuntimeException();
         }
-        if (node.status().members().stream().map(ClusterService::peerUrl).anyMatch(request.peerUrls()::contains)) {
-            throw EtcdError.PEER_URL_EXISTS.exception();
+        return administer(token, config -> add(config, request))
+                .thenCompose(access::afterApplying)
+                .thenApply(added -> new MemberAddResponse(header(), added, memberList()));
+    }
+
+    /** Synchronized, so that a repeated request finds the label of a request that is still running. */
+    private synchronized ClusterMember add(final ClientConfig config, final MemberAddRequest request) {
+        for (final ClusterMember member : memberList()) {
+            if (member.name().isEmpty() && member.peerUrls().equals(request.peerUrls())) {
+                return member;
+            }
+            if (member.peerUrls().stream().anyMatch(url -> names(request, url))) {
+                throw EtcdError.PEER_URL_EXISTS.exception();
+            }
         }
-        final Member added = node.config().members().stream()
-                .filter(member -> request.peerUrls().contains(peerUrl(member)))
-                .findFirst()
-                .orElse(null);
-        if (added == null) {
-            return administer(token, config -> ClusterChange.join(config, 0)).thenApply(given -> {
-                final int nodeId = Integer.parseInt(given.getProperty("node.id"));
-                final ClusterMember learner = new ClusterMember(nodeId, "", request.peerUrls(), List.of(), true);
-                return new MemberAddResponse(header(), learner, memberList());
-            });
+        for (final Member member : node.config().members()) {
+            if (names(request, peerUrl(member))) {
+                ClusterChange.send(
+                        config,
+                        request.isLearner() ? ClusterOperation.ADD_LEARNER : ClusterOperation.ADD_VOTER,
+                        member.nodeId());
+                return message(member, request.isLearner());
+            }
         }
-        final ClusterOperation operation =
-                request.isLearner() ? ClusterOperation.ADD_LEARNER : ClusterOperation.ADD_VOTER;
-        return change(token, operation, added.nodeId())
-                .thenApply(done -> new MemberAddResponse(header(), message(added, request.isLearner()), memberList()));
+        final int nodeId = Integer.parseInt(ClusterChange.join(config, 0).getProperty("node.id"));
+        node.addresses().label(nodeId, String.join(",", request.peerUrls()));
+        for (int ms = 0; ms < LABEL_TIMEOUT_MS && (labelOf(nodeId).isEmpty() || !isMember(nodeId)); ms++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        return new ClusterMember(nodeId, "", request.peerUrls(), List.of(), true);
     }
 
     private CompletableFuture<MembersResponse> remove(final @Nullable String token, final MemberRemoveRequest request) {
-        return change(token, ClusterOperation.REMOVE, nodeId(request.id())).thenApply(done -> members());
+        return change(token, ClusterOperation.REMOVE, nodeId(request.id()))
+                .thenApply(done -> new MembersResponse(
+                        header(),
+                        memberList().stream()
+                                .filter(member -> member.id() != request.id())
+                                .toList()));
     }
 
     private CompletableFuture<MembersResponse> promote(
@@ -165,7 +206,20 @@ final class ClusterService {
         if (!node.status().membership().isLearner(nodeId)) {
             throw EtcdError.MEMBER_NOT_LEARNER.exception();
         }
-        return change(token, ClusterOperation.ADD_VOTER, nodeId).thenApply(done -> members());
+        return change(token, ClusterOperation.ADD_VOTER, nodeId)
+                .exceptionally(failure -> {
+                    final Status status = EtcdError.statusOf(failure);
+                    if (!(status.getCause() instanceof ClientException refusal)
+                            || refusal instanceof IndeterminateOutcomeException
+                            || node.status().leaderId() == 0) {
+                        throw status.asRuntimeException();
+                    }
+                    // Clients try again only after exactly this text, so the details go to the log.
+                    LOGGER.log(System.Logger.Level.INFO, "a learner is not promoted: " + refusal.getMessage());
+                    throw EtcdError.LEARNER_NOT_READY.exception();
+                })
+                .thenCompose(access::afterApplying)
+                .thenApply(done -> members());
     }
 
     private CompletableFuture<MembersResponse> update(final MemberUpdateRequest request) {

@@ -24,6 +24,8 @@ enum EtcdError {
     PEER_URL_EXISTS(Status.Code.FAILED_PRECONDITION, "Peer URLs already exists"),
     MEMBER_NOT_FOUND(Status.Code.NOT_FOUND, "member not found"),
     MEMBER_NOT_LEARNER(Status.Code.FAILED_PRECONDITION, "can only promote a learner member"),
+    LEARNER_NOT_READY(
+            Status.Code.FAILED_PRECONDITION, "can only promote a learner member which is in sync with leader"),
 
     REQUEST_TOO_LARGE(Status.Code.INVALID_ARGUMENT, "request is too large"),
     TOO_MANY_REQUESTS(Status.Code.RESOURCE_EXHAUSTED, "too many requests"),

@@ -2,18 +2,24 @@ package io.balsa.etcd;
 
 import io.balsa.kv.KvGateway;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -49,6 +55,13 @@ public final class EtcdGateway implements KvGateway {
     }
 
     @Override
+    public void check(final NodeConfig node, final Properties settings) {
+        if (EtcdSettings.of(settings, node).tls() != null) {
+            ServerTls.checkDates(settings);
+        }
+    }
+
+    @Override
     public AutoCloseable start(final RaftNode node, final KvStateMachine store, final Properties properties) {
         final EtcdSettings settings = EtcdSettings.of(properties, node.config());
         final Running running = new Running(node, store, settings);
@@ -61,16 +74,22 @@ public final class EtcdGateway implements KvGateway {
         private final NodeStoreAccess store;
         private final BlockingCalls logins = new BlockingCalls("balsa-etcd-logins");
         private final BlockingCalls changes = new BlockingCalls("balsa-etcd-changes");
+        /** One thread is for the probes of the members, which block. */
         private final ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("balsa-etcd-timer", true));
+                Executors.newScheduledThreadPool(2, new DefaultThreadFactory("balsa-etcd-timer", true));
+
         private final StoreScans scans;
         private final ClientWatches source;
         private final List<ApiMethod<?, ?>> methods = new ArrayList<>();
         private final ApiServer server;
         private final Future<?> ticks;
+        private final MemberProbes members;
+        private boolean wasRemoved;
 
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
             store = DirectMemoryCheck.openStore(node, stateMachine);
+            stateMachine.room().limit(settings.quotaBytes() == 0 ? Long.MAX_VALUE : settings.quotaBytes());
+            members = new MemberProbes(node);
             final Headers headers = new Headers(node, stateMachine::revision);
             final ClientAccess access = new ClientAccess(store, stateMachine, System::currentTimeMillis);
             final ClusterService cluster = new ClusterService(node, access, headers, settings, changes);
@@ -88,37 +107,83 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(
                     new AuthService(access, () -> stateMachine, headers, logins, changes, hasCertificates).methods());
             methods.addAll(cluster.methods());
-            methods.addAll(
-                    new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes).methods());
+            final MaintenanceService maintenance =
+                    new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes);
+            methods.addAll(maintenance.methods());
+            methods.addAll(HealthService.methods());
             methods.replaceAll(method -> method.checking(absence::check));
-            // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
-            // than many idle ones.
-            final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
-            final InetSocketAddress address =
-                    new InetSocketAddress(node.config().listening().host(), settings.port());
-            try {
-                server = new ApiServer(
-                        address,
-                        threads,
-                        settings,
-                        ClientCertificates.securing(tls, stateMachine),
-                        methods,
-                        NodePages.of(node));
-            } catch (final IOException e) {
-                closeStore();
-                throw new IllegalArgumentException(
-                        "the port for clients of etcd cannot be opened: address=" + address + ", cause="
-                                + e.getMessage() + "; choose another etcd.port",
-                        e);
-            }
+            final EtcdMetrics metrics =
+                    new EtcdMetrics(node, stateMachine, store, maintenance.alarms(), absence, members, methods);
+            final Map<String, HttpPage.Source> pages = new HealthService(node, store, maintenance.alarms()).pages();
+            pages.put("/metrics", query -> CompletableFuture.completedFuture(metrics.page()));
+            server = openPorts(settings, ClientCertificates.securing(tls, stateMachine), pages);
+            final AutoCompaction compaction = new AutoCompaction(settings.keptS(), settings.keptRevisions());
             final Runnable tick = () -> {
                 absence.tick();
                 access.tick();
                 source.tick();
                 watches.tick();
+                compaction.tick(node.status(), stateMachine, access);
+                disconnectIfRemoved();
             };
             ticks = timer.scheduleAtFixedRate(ApiServer.logging(tick), 1, 1, TimeUnit.SECONDS);
+            final Future<?> unused =
+                    timer.scheduleWithFixedDelay(ApiServer.logging(members::tick), 1, 1, TimeUnit.SECONDS);
             changes.execute(store::keepHistory);
+        }
+
+        private ApiServer openPorts(
+                final EtcdSettings settings,
+                final Consumer<Channel> securing,
+                final Map<String, HttpPage.Source> pages) {
+            // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
+            // than many idle ones.
+            final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
+            // An error in each call would not be enough: clients of etcd avoid only the nodes to which they have no
+            // connection.
+            final Consumer<Channel> admitting = channel -> {
+                if (members.isRemoved()) {
+                    final var unused = channel.close();
+                } else {
+                    securing.accept(channel);
+                }
+            };
+            final List<String> hosts = settings.hosts();
+            try {
+                final ApiServer opened = new ApiServer(
+                        new InetSocketAddress(hosts.get(0), settings.port()),
+                        threads,
+                        settings,
+                        admitting,
+                        methods,
+                        pages);
+                for (final String host : hosts.subList(1, hosts.size())) {
+                    opened.listen(host);
+                }
+                for (final URI url : settings.metricsUrls()) {
+                    opened.listenForPages(
+                            new InetSocketAddress(url.getHost(), url.getPort()),
+                            url.getScheme().equals("https") ? securing : channel -> {});
+                }
+                return opened;
+            } catch (final IOException e) {
+                closeStore();
+                throw new IllegalArgumentException(
+                        "the port for clients of etcd cannot be opened: " + e.getMessage()
+                                + "; choose another etcd.port, or correct etcd.bind or etcd.metrics.urls",
+                        e);
+            }
+        }
+
+        private void disconnectIfRemoved() {
+            final boolean isRemoved = members.isRemoved();
+            if (isRemoved && !wasRemoved) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "this node is not a member, so etcd.port closes all connections; stop the node, or add it to the cluster");
+                server.disconnect();
+            }
+            wasRemoved = isRemoved;
         }
 
         List<ApiMethod<?, ?>> methods() {
@@ -145,6 +210,7 @@ public final class EtcdGateway implements KvGateway {
             logins.close();
             changes.close();
             timer.shutdownNow();
+            members.close();
         }
     }
 }

@@ -49,7 +49,7 @@ final class GrpcCalls {
             if (!isUnary()) {
                 stream.expectLongWait();
             }
-            listener = method.handler().apply(this);
+            listener = open(method.handler());
         }
 
         @Override
@@ -77,6 +77,7 @@ final class GrpcCalls {
 
         @Override
         public void onCancel() {
+            counted(stream.endStatus());
             release();
             listener.onCancel();
         }
@@ -130,11 +131,12 @@ final class GrpcCalls {
 
         @Override
         void finish(final byte @Nullable [] message, final Status status) {
-            stream.end(message, status);
+            stream.end(message, counted(status));
         }
 
         @Override
         void finish(final Spool message) {
+            counted(Status.OK);
             stream.end(message);
         }
 

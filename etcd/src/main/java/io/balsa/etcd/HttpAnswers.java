@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.MessageRoom;
 import io.balsa.etcd.memory.Spool;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -14,6 +15,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -39,6 +43,7 @@ final class HttpAnswers {
     private final AtomicLong unsentBytes = new AtomicLong();
     private @Nullable Spool longAnswer;
     private boolean isChunked;
+    private boolean hasFrames;
     private boolean isEndDue;
     private boolean isWriting;
     private int stillSweeps;
@@ -80,13 +85,19 @@ final class HttpAnswers {
         return unsent < PIECE_BYTES && !(unsent == 0 ? room.isReserveFull() : room.isFull());
     }
 
-    /** @param lengthBytes length of the body, or {@link #CHUNKED} */
+    /** From now on, each part is a message of a WebSocket. */
+    void startFrames() {
+        hasFrames = true;
+        isChunked = true;
+    }
+
+    /** @param lengthBytes length of the body, or {@link #CHUNKED}; without {@code keepsAlive}, the lines are sent as for HTTP/1.0 */
     void start(final HttpResponseStatus status, final String type, final int lengthBytes, final boolean keepsAlive) {
         final HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
         isChunked = lengthBytes == CHUNKED;
         if (isChunked) {
-            HttpUtil.setTransferEncodingChunked(response, true);
+            HttpUtil.setTransferEncodingChunked(response, keepsAlive);
         } else {
             HttpUtil.setContentLength(response, lengthBytes);
         }
@@ -153,7 +164,11 @@ final class HttpAnswers {
         } else if (isEndDue) {
             isEndDue = false;
             longAnswer = null;
-            channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(onSent);
+            channel.writeAndFlush(
+                            hasFrames
+                                    ? new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE)
+                                    : LastHttpContent.EMPTY_LAST_CONTENT)
+                    .addListener(onSent);
         } else {
             onReady.run();
         }
@@ -162,7 +177,8 @@ final class HttpAnswers {
     /** Writes one piece at a time, because Netty copies it to direct memory. The next piece is a new task, so other connections get turns. */
     private void write(final ByteBuffer piece) {
         isWriting = true;
-        channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)))
+        final ByteBuf bytes = Unpooled.wrappedBuffer(piece);
+        channel.writeAndFlush(hasFrames ? new TextWebSocketFrame(bytes) : new DefaultHttpContent(bytes))
                 .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE)
                 .addListener(written -> HttpCalls.execute(channel, () -> {
                     isWriting = false;

@@ -6,6 +6,7 @@ import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.buffer.ByteBufUtil;
@@ -21,6 +22,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,7 +34,7 @@ import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +48,17 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** Maximum number of requests that wait for the answer of an earlier request. */
     private static final int MAX_WAITING = 128;
 
+    /** Maximum number of requests of a stream in one body, and of those in a WebSocket since the client had read all answers. */
+    private static final int MAX_MESSAGES = 1024;
+
+    /** Maximum memory of the requests of a WebSocket that wait for the store. */
+    private static final int MAX_HELD_BYTES = 256 << 10;
+
     /** Heap of a decoded header field without its text. */
     private static final int HEADER_BYTES = 128;
 
     private final Map<String, ApiMethod<?, ?>> methods;
-    private final Map<String, Supplier<HttpPage>> pages;
+    private final Map<String, HttpPage.Source> pages;
     private final Channel channel;
     private final MessageMemory memory;
     private final HttpBodies bodies;
@@ -75,7 +83,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             final int maxBodyBytes,
             final MessageMemory memory,
             final Map<String, ApiMethod<?, ?>> methods,
-            final Map<String, Supplier<HttpPage>> pages) {
+            final Map<String, HttpPage.Source> pages) {
         this.channel = channel;
         this.memory = memory;
         this.methods = methods;
@@ -91,7 +99,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             final int maxBodyBytes,
             final MessageMemory memory,
             final Map<String, ApiMethod<?, ?>> methods,
-            final Map<String, Supplier<HttpPage>> pages) {
+            final Map<String, HttpPage.Source> pages) {
         final HttpCalls calls = new HttpCalls(channel, maxBodyBytes, memory, methods, pages);
         channel.pipeline().addLast(new HttpServerCodec(), calls.bodies, new HttpObjectAggregator(maxBodyBytes), calls);
     }
@@ -100,7 +108,10 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     static Map<String, ApiMethod<?, ?>> byPath(final List<ApiMethod<?, ?>> methods) {
         final Map<String, ApiMethod<?, ?>> paths = new HashMap<>();
         for (final ApiMethod<?, ?> method : methods) {
-            method.paths().forEach(path -> paths.put(path, method));
+            for (final String path : method.paths()) {
+                paths.put(path, method);
+                paths.put(path.replaceFirst("^/v3/", "/v3beta/"), method);
+            }
         }
         return paths;
     }
@@ -206,7 +217,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private void answer(final FullHttpRequest request) {
         final String path = path(request);
-        final Supplier<HttpPage> page = pages.get(path);
+        final HttpPage.Source page = pages.get(path);
         final ApiMethod<?, ?> method = methods.get(path);
         if (request.decoderResult().cause() instanceof StatusRuntimeException refusal) {
             respond(HttpPage.error(refusal.getStatus()));
@@ -214,11 +225,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             keepsAlive = false;
             respond(HttpPage.text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
         } else if (page != null) {
-            final boolean isRead =
-                    request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-            respond(isRead ? page.get() : HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
+            read(request, page);
         } else if (method == null) {
             respond(HttpPage.text(HttpResponseStatus.NOT_FOUND, "404 page not found"));
+        } else if (WebSocketRequests.isAskedFor(request) && method.kind() != MethodDescriptor.MethodType.UNARY) {
+            upgrade(request, method);
         } else if (!request.method().equals(HttpMethod.POST)) {
             respond(HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
         } else {
@@ -226,10 +237,42 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
+    private void read(final FullHttpRequest request, final HttpPage.Source page) {
+        if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
+            page.get(new QueryStringDecoder(request.uri()).parameters())
+                    .exceptionally(failure -> HttpPage.error(EtcdError.statusOf(failure)))
+                    .thenAccept(answer -> execute(channel, () -> respond(answer)));
+        } else {
+            respond(HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
+        }
+    }
+
+    private void upgrade(final FullHttpRequest request, final ApiMethod<?, ?> method) {
+        keepsAlive = false;
+        if (WebSocketRequests.isForeign(request)) {
+            respond(HttpPage.text(HttpResponseStatus.FORBIDDEN, "pages of other sites have no access"));
+            return;
+        }
+        try {
+            final HttpCall<?, ?> call = new HttpCall<>(method, request);
+            running = call;
+            if (WebSocketRequests.tryAccept(channel, request, call::onMessage)) {
+                call.hasHeader = true;
+                answers.startFrames();
+            } else {
+                call.interrupt(Status.INVALID_ARGUMENT.withDescription("not the handshake of a WebSocket"));
+            }
+        } catch (final StatusRuntimeException e) {
+            respond(HttpPage.error(e.getStatus()));
+        }
+    }
+
     /** Returns the path of a request, or an empty string if it is malformed. */
     private static String path(final FullHttpRequest request) {
         try {
-            return new QueryStringDecoder(request.uri()).path();
+            final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+            final var unused = uri.parameters();
+            return uri.path();
         } catch (final IllegalArgumentException e) {
             return "";
         }
@@ -237,11 +280,14 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private <Q extends Record, A extends Record> void call(
             final FullHttpRequest request, final ApiMethod<Q, A> method) {
-        final Q message;
+        final List<Q> messages;
         final HttpCall<Q, A> call;
         try {
-            message = JsonReader.read(method.requestType(), ByteBufUtil.getBytes(request.content()));
-            call = new HttpCall<>(method, request.headers());
+            messages = JsonReader.read(
+                    method.requestType(),
+                    ByteBufUtil.getBytes(request.content()),
+                    method.kind().clientSendsOneMessage() ? 1 : MAX_MESSAGES);
+            call = new HttpCall<>(method, request);
         } catch (final InvalidMessageException e) {
             respond(HttpPage.error(Status.INVALID_ARGUMENT.withDescription(e.getMessage())));
             return;
@@ -250,7 +296,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             return;
         }
         running = call;
-        call.start(message);
+        call.receive(messages, true);
     }
 
     private void respond(final HttpPage page) {
@@ -309,32 +355,59 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         private final ApiMethod<Q, A> method;
         private final @Nullable String token;
         private final boolean needsLeader;
+        private final boolean knowsChunks;
+        private final AtomicInteger heldBytes = new AtomicInteger();
         private final ApiCall.Listener<Q> listener;
         private boolean isLongWaitExpected;
         private boolean hasHeader;
+        private int unreadMessages;
         private volatile boolean isCancelled;
+        private volatile boolean isInterrupted;
         private volatile boolean isReadyAwaited;
 
-        HttpCall(final ApiMethod<Q, A> method, final HttpHeaders headers) {
+        HttpCall(final ApiMethod<Q, A> method, final FullHttpRequest request) {
             super(method, memory);
+            final HttpHeaders headers = request.headers();
+            knowsChunks = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
             this.method = method;
             token = ClientCertificates.token(
                     channel, headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION)));
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
-            listener = method.handler().apply(this);
+            listener = open(method.handler());
         }
 
-        void start(final Q request) {
+        /** Handles a message of a WebSocket. It has no flow control, so a client that sends too far ahead loses its call. */
+        void onMessage(final byte[] json) {
+            final boolean isLast = method.kind().clientSendsOneMessage();
+            if (running != this || isInterrupted || (isLast && unreadMessages > 0)) {
+                return;
+            }
+            unreadMessages = answers.isReady() ? 1 : unreadMessages + 1;
+            if (unreadMessages > MAX_MESSAGES || heldBytes.get() > MAX_HELD_BYTES) {
+                interrupt(EtcdError.TOO_MANY_REQUESTS.status());
+                return;
+            }
             try {
-                listener.onRequest(request);
-                listener.onLastRequest();
+                receive(JsonReader.read(method.requestType(), json, 1), isLast);
+            } catch (final InvalidMessageException e) {
+                interrupt(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+            }
+        }
+
+        void receive(final List<Q> requests, final boolean isLast) {
+            try {
+                requests.forEach(listener::onRequest);
+                if (isLast) {
+                    listener.onLastRequest();
+                }
             } catch (final RuntimeException e) {
                 interrupt(reported(EtcdError.statusOf(e)));
             }
         }
 
         void cancel() {
+            counted(Status.CANCELLED);
             running = null;
             isCancelled = true;
             release();
@@ -356,6 +429,16 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         public boolean needsLeader() {
             return needsLeader;
+        }
+
+        @Override
+        public void holdRequests(final int bytes) {
+            heldBytes.addAndGet(bytes);
+        }
+
+        @Override
+        public void releaseRequests(final int bytes) {
+            heldBytes.addAndGet(-bytes);
         }
 
         @Override
@@ -412,6 +495,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
         @Override
         void interrupt(final Status status) {
+            isInterrupted = true;
             ifRunning(
                     () -> {
                         endWith(status);
@@ -425,6 +509,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         private void startAnswer(final int lengthBytes) {
+            counted(Status.OK);
             running = null;
             answers.start(HttpResponseStatus.OK, HttpPage.JSON, lengthBytes, keepsAlive);
         }
@@ -432,7 +517,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         private void startStream() {
             if (!hasHeader) {
                 hasHeader = true;
-                answers.start(HttpResponseStatus.OK, HttpPage.JSON, HttpAnswers.CHUNKED, true);
+                keepsAlive &= knowsChunks;
+                answers.start(HttpResponseStatus.OK, HttpPage.JSON, HttpAnswers.CHUNKED, knowsChunks);
             }
         }
 
@@ -443,6 +529,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         private void endWith(final Status status) {
+            counted(status);
             running = null;
             if (isUnary() || !(hasHeader || status.isOk())) {
                 respond(HttpPage.error(status));

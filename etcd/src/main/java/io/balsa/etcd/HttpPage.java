@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A complete answer over HTTP.
@@ -14,6 +17,11 @@ record HttpPage(HttpResponseStatus status, String contentType, byte[] content) {
     static final String JSON = "application/json";
 
     private static final String TEXT = "text/plain; charset=utf-8";
+
+    /** Creates a page from the parameters in its URL. Must not block. */
+    interface Source {
+        CompletionStage<HttpPage> get(Map<String, List<String>> query);
+    }
 
     static HttpPage json(final String content) {
         return new HttpPage(HttpResponseStatus.OK, JSON, utf8(content));
@@ -50,7 +58,7 @@ record HttpPage(HttpResponseStatus status, String contentType, byte[] content) {
         };
     }
 
-    private static String quoted(final String text) {
+    static String quoted(final String text) {
         return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
     }
 

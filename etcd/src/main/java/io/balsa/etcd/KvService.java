@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The service {@code etcdserverpb.KV}: reads, writes and transactions. */
 final class KvService {
@@ -77,9 +78,7 @@ final class KvService {
         final KvRead read = Translation.read(request);
         final byte[] query = Objects.requireNonNull(new KvPagedRead(read).nextQuery());
         final ReadMode mode = request.serializable() ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
-        final Supplier<CompletableFuture<byte[]>> start = request.serializable()
-                ? () -> headers.told().applied().thenCompose(done -> access.query(query, mode))
-                : () -> access.query(query, mode);
+        final Supplier<CompletableFuture<byte[]>> start = () -> startRead(access, query, mode);
         final Function<byte[], CompletableFuture<Found>> rest = response -> {
             final KvRecords first = KvRecords.decode(response);
             if (first.isWhole() && response.length <= MOST_HEAP_BYTES) {
@@ -120,9 +119,10 @@ final class KvService {
         if (Translation.onlyReads(request)) {
             call.markReadOnly();
             final byte[] query = KvPagedTxn.deferring(transaction.toQuery());
+            final ReadMode mode = modeOf(request);
             return readWhole(
                     call,
-                    () -> access.query(query, ReadMode.LINEARIZABLE),
+                    () -> startRead(access, query, mode),
                     response -> {
                         final KvTxnResult first = KvTxnResult.decode(response);
                         return answer(
@@ -134,6 +134,22 @@ final class KvService {
             final KvTxnResult first = KvTxnResult.decode(response);
             return afterWrite(() -> answer(call, access, request, first, first.isWhole()));
         });
+    }
+
+    /** A transaction needs no leader if all its operations are serializable reads. Conditions alone do not ask for that. */
+    private static ReadMode modeOf(final TxnRequest request) {
+        final boolean isLocal =
+                !(request.success().isEmpty() && request.failure().isEmpty())
+                        && Stream.concat(request.success().stream(), request.failure().stream())
+                                .map(RequestOp::requestRange)
+                                .allMatch(range -> range != null && range.serializable());
+        return isLocal ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
+    }
+
+    private CompletableFuture<byte[]> startRead(final StoreAccess access, final byte[] query, final ReadMode mode) {
+        return mode.isLocal()
+                ? headers.told().applied().thenCompose(done -> access.query(query, mode))
+                : access.query(query, mode);
     }
 
     /** Completes the result of a transaction. The returned future keeps no reference to {@code first}, whose memory is not counted. */
@@ -153,7 +169,7 @@ final class KvService {
                         .toList())
                 : LongRead.complete(
                         access,
-                        ReadMode.LINEARIZABLE,
+                        modeOf(request),
                         new KvPagedTxn(Translation.transaction(request), first).reads(),
                         executed.stream().map(Executed::operation).toList(),
                         call.memory());

@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.node.RaftNode;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Detects that this node has been without a leader for longer than the time that an election takes. The calls that need a leader then fail,
@@ -13,6 +14,8 @@ final class LeaderAbsence {
 
     private final RaftNode node;
     private int seconds;
+    private long ledTerm;
+    private final AtomicLong leaderChanges = new AtomicLong();
     private volatile boolean isTimeOver;
 
     LeaderAbsence(final RaftNode node) {
@@ -23,6 +26,16 @@ final class LeaderAbsence {
     void tick() {
         seconds = node.status().leaderId() == 0 ? Math.min(seconds + 1, TIMEOUT_S) : 0;
         isTimeOver = seconds == TIMEOUT_S;
+        final long term = node.status().term();
+        if (seconds == 0 && term != ledTerm) {
+            ledTerm = term;
+            leaderChanges.incrementAndGet();
+        }
+    }
+
+    /** Returns the number of terms in which a tick has found a leader. */
+    long leaderChanges() {
+        return leaderChanges.get();
     }
 
     boolean isLeaderLost() {

@@ -22,6 +22,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,11 @@ final class MaintenanceService {
         this.cluster = cluster;
         this.scans = scans;
         this.executor = executor;
-        alarms = new Alarms(node, store, headers);
+        alarms = new Alarms(node, store, state, headers);
+    }
+
+    Alarms alarms() {
+        return alarms;
     }
 
     List<ApiMethod<?, ?>> methods() {
@@ -148,18 +153,24 @@ final class MaintenanceService {
     /** Returns the status of this node. Every client may see it, even while there is no leader. */
     private StatusResponse status() {
         final NodeStatus status = node.status();
+        final List<String> errors = new ArrayList<>();
+        if (status.leaderId() == 0) {
+            errors.add(String.valueOf(EtcdError.NO_LEADER.status().getDescription()));
+        }
+        alarms.known()
+                .forEach(alarm -> errors.add(
+                        "memberID:" + Long.toUnsignedString(alarm.memberId()) + " alarm:" + alarm.alarm() + " "));
+        final long sizeBytes = state.room().sizeBytes();
         return new StatusResponse(
                 headers.at(state.revision()),
                 VERSION,
-                state.usedBytes(),
+                sizeBytes,
                 status.leaderId(),
                 status.commitIndex(),
                 status.term(),
                 status.appliedIndex(),
-                status.leaderId() == 0
-                        ? List.of(String.valueOf(EtcdError.NO_LEADER.status().getDescription()))
-                        : List.of(),
-                state.usedBytes(),
+                errors,
+                sizeBytes,
                 status.membership().isLearner(node.config().nodeId()));
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -45,6 +46,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private final RaftNode node;
     private final BalsaClient client;
     private final AtomicInteger outstanding = new AtomicInteger();
+    private final AtomicLong failedCommands = new AtomicLong();
     /** Completes when the store's history is turned on. */
     private final CompletableFuture<Void> history = new CompletableFuture<>();
     /** The reason why the store keeps no history yet. */
@@ -141,14 +143,19 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     }
 
     private CompletableFuture<byte[]> send(final byte[] command) {
-        final Reply reply = new Reply();
+        final Reply reply = new Reply(true);
         return reply.orRefused(client.offerCommand(new UnsafeBuffer(command), 0, command.length, 0, reply));
     }
 
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-        final Reply reply = new Reply();
+        final Reply reply = new Reply(false);
         return reply.orRefused(client.offerQuery(new UnsafeBuffer(query), 0, query.length, mode, 0, reply));
+    }
+
+    /** Returns how many commands the cluster has rejected, or has not answered in time. */
+    long failedCommands() {
+        return failedCommands.get();
     }
 
     /** Waits until all requests are answered, including those that their callbacks send. Gives up after a second. */
@@ -166,7 +173,10 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
 
     /** A future that the Balsa client completes with the result of a request. */
     private final class Reply extends CompletableFuture<byte[]> implements ReplyHandler {
-        Reply() {
+        private final boolean isCommand;
+
+        Reply(final boolean isCommand) {
+            this.isCommand = isCommand;
             outstanding.incrementAndGet();
         }
 
@@ -191,6 +201,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 if (status == ResponseStatus.OK) {
                     complete(bytes);
                 } else {
+                    failedCommands.addAndGet(isCommand ? 1 : 0);
                     completeExceptionally(failure(status, new String(bytes, StandardCharsets.UTF_8)));
                 }
             } catch (final OutOfMemoryError e) {

@@ -6,6 +6,7 @@ import io.balsa.etcd.memory.Spool;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
 
     private final ApiMethod<?, A> method;
     private final MessageMemory limits;
+    private final long startNs = System.nanoTime();
+    private boolean isCounted;
     private boolean isReadOnly;
     private volatile boolean hasEnded;
     private volatile @Nullable CallMemory collected;
@@ -45,6 +48,26 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
                 .withDescription("balsa: the request was executed, but its records cannot be read: "
                         + (status.getDescription() == null ? status.getCause() : status.getDescription()))
                 .withCause(status.getCause());
+    }
+
+    /** Starts the handler of the method, which may reject the call with an exception. */
+    final <Q> ApiCall.Listener<Q> open(final Function<ApiCall<A>, ApiCall.Listener<Q>> handler) {
+        method.counts().onStart();
+        try {
+            return handler.apply(this);
+        } catch (final RuntimeException e) {
+            counted(EtcdError.statusOf(e));
+            throw e;
+        }
+    }
+
+    /** Counts the end of the call in the metrics, unless it is counted already. Returns its argument. */
+    final synchronized Status counted(final Status status) {
+        if (!isCounted) {
+            isCounted = true;
+            method.counts().onEnd(status.getCode(), System.nanoTime() - startNs);
+        }
+        return status;
     }
 
     abstract byte[] encode(A message);

@@ -73,6 +73,11 @@ final class ServerTls {
         }
     }
 
+    /** @throws IllegalArgumentException if clients would reject the certificate because of its dates */
+    static void checkDates(final Properties properties) {
+        TlsConfig.checkDates(file(properties, CERTIFICATE), file(properties, KEY));
+    }
+
     boolean checksClients() {
         return clientAuth == ClientAuth.REQUIRE;
     }

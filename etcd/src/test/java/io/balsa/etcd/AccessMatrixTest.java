@@ -235,8 +235,8 @@ final class AccessMatrixTest {
 
     private static ApiMethod<?, ?> method(final GatewayNode node, final AccessTable.EtcdRow row) {
         return node.methods().stream()
-                .filter(method -> method.name().endsWith("/" + row.name()))
-                .findAny()
+                .filter(method -> method.name().matches(".*[./]" + row.name()))
+                .findFirst()
                 .orElseThrow();
     }
 }

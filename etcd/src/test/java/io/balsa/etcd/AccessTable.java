@@ -78,6 +78,8 @@ final class AccessTable {
             RoleRevokePermission ROOT   {"role":"new","key":SAFE}
             RoleDelete           ROOT   {"role":"new"}
             MemberList           ANYONE {}
+            Check                ANYONE {}
+            Health/Watch         ANYONE {}
             MemberAdd            ROOT   {}
             MemberRemove         ROOT   {"ID":9}
             MemberPromote        ROOT   {"ID":9}

@@ -1,6 +1,8 @@
 package io.balsa.etcd;
 
+import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.etcd.ApiClient.Call;
 import io.etcd.jetcd.api.ClusterGrpc;
@@ -12,12 +14,19 @@ import io.etcd.jetcd.api.MemberPromoteRequest;
 import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Properties;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class ClusterServiceTest {
@@ -38,10 +47,65 @@ final class ClusterServiceTest {
             assertThat(members(client)).extracting(Member::getName).containsExactly("node-1", "node-2", "node-3", "");
             assertThat(members(client)).extracting(Member::getIsLearner).containsExactly(false, false, false, true);
             assertThat(client.send(add(members(client).get(1).getPeerURLs(0)))).endsWith("Peer URLs already exists");
+            assertThat(client.send(add("http://127.0.0.1:1"))).contains("ID: 4").doesNotContain("ID: 5");
+            assertThat(client.send(add("https://127.0.0.1:1"))).endsWith("Peer URLs already exists");
+            assertThat(client.send(promote(4))).endsWith("which is in sync with leader");
+            await(() -> nodes.get(2).post("cluster/member/list", "").contains("\"http://127.0.0.1:1\""));
+            assertThat(nodes.get(2).post("cluster/member/add", "{'peerURLs':['http://127.0.0.1:1']}"))
+                    .contains("\"member\":{\"ID\":\"4\"");
             assertThat(client.send(promote(2))).endsWith("can only promote a learner member");
 
             assertThat(client.send(remove(4))).contains("ID: 3").doesNotContain("ID: 4");
             assertThat(client.send(remove(4))).endsWith("member not found");
+        } finally {
+            CloseHelper.closeAll(nodes);
+        }
+    }
+
+    @Test
+    void shouldKeepTheUrlOfANewMemberAfterARestart() {
+        final GatewayNode first = GatewayNode.start(folder);
+        try (first) {
+            assertThat(first.post("cluster/member/add", "{'peerURLs':['https://127.0.0.1:1']}"))
+                    .startsWith("200");
+        }
+
+        try (GatewayNode node = first.restart(new Properties())) {
+            assertThat(node.post("cluster/member/list", "{'linearizable':true}"))
+                    .contains("https://127.0.0.1:1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeOnlyWhileItIsAMember(final boolean missesItsRemoval) {
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 3);
+        try (ApiClient client = new ApiClient(nodes.get(0).port())) {
+            await(() -> nodes.stream().allMatch(node -> node.get("/health").startsWith("200")));
+            assertThat(client.send(lead(1))).startsWith("header");
+            final String url = members(client).get(2).getPeerURLs(0);
+            if (missesItsRemoval) {
+                nodes.get(2).close();
+                assertThat(client.send(remove(3))).startsWith("header");
+                nodes.set(2, nodes.get(2).restart(new Properties()));
+            } else {
+                try (ApiClient watcher = new ApiClient(nodes.get(2).port())) {
+                    final Iterator<?> events = watcher.answers(
+                            WatchGrpc.getWatchMethod(),
+                            WatchRequest.newBuilder()
+                                    .setCreateRequest(
+                                            WatchCreateRequest.newBuilder().setKey(WatchLog.LAST))
+                                    .build(),
+                            60_000);
+                    events.next();
+                    assertThat(watcher.send(remove(3))).startsWith("header").doesNotContain("ID: 3");
+                    assertThatThrownBy(events::next).hasMessageStartingWith("UNAVAILABLE");
+                }
+            }
+            await(() -> nodes.get(2).get("/health").equals("closed"));
+
+            assertThat(client.send(add(url))).contains("ID: 3");
+            await(() -> nodes.get(2).get("/health").startsWith("200"));
         } finally {
             CloseHelper.closeAll(nodes);
         }

@@ -30,8 +30,8 @@ final class EtcdComparisonTest {
     /** Fields that describe the server, and not its data. */
     private static final Pattern SERVER = Pattern.compile(
             "(?m)^ *(ID|name|peerURLs|clientURLs|version|dbSize|dbSizeInUse|leader|raft\\w+|hash|token): .*");
-    /** Fields that only one server has: alarms in the status, and the revision of a hash. */
-    private static final Pattern EXTRA = Pattern.compile("(?m)^(errors: .*alarm:NOSPACE.*|4: \\d+)\n");
+    /** The revision of a hash, which etcd 3.4 lacks. */
+    private static final Pattern EXTRA = Pattern.compile("(?m)^4: \\d+\n");
 
     private static final Pattern KNOWN_HEADER = Pattern.compile("(?s)^header \\{.*?\n}\n");
     private static final Pattern ERROR_CODE = Pattern.compile("^[A-Z_]+: ");

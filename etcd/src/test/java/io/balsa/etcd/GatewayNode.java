@@ -1,5 +1,7 @@
 package io.balsa.etcd;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.client.FreePorts;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.log.SyncPolicy;
@@ -7,6 +9,9 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +94,29 @@ final class GatewayNode implements AutoCloseable {
     /** Returns another source of changes, which takes the store's notices from the gateway's own source. */
     ClientWatches watchesThrough(final StoreAccess access) {
         return new ClientWatches(node, store, new ClientAccess(access, store, System::currentTimeMillis));
+    }
+
+    /** Returns the status and the text of a page. */
+    String get(final String path) {
+        return http(port(), path, "GET", "");
+    }
+
+    /** Calls a method as JSON, and returns the status and the answer. Apostrophes stand for quotation marks. */
+    String post(final String path, final String json) {
+        return http(port(), "/v3/" + path, "POST", json.replace('\'', '"'));
+    }
+
+    /** Returns the status and the body, or {@code "closed"}. */
+    static String http(final int port, final String path, final String method, final String body) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream()
+                    .write((method + " " + path + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                            .getBytes(UTF_8));
+            final String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            return response.isEmpty() ? "closed" : response.replaceFirst("(?s)\\S+ (\\d+ ).*?\r\n\r\n", "$1");
+        } catch (final IOException e) {
+            return "closed";
+        }
     }
 
     KvStateMachine store() {

@@ -34,6 +34,7 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     private final MessageMemory memory = new MessageMemory(ROOM_BYTES, () -> 4 * ROOM_BYTES);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<ApiCall<RangeResponse>> calls = new ArrayList<>();
+    private final List<Long> limits = new ArrayList<>();
     private boolean isCancelled;
 
     @BeforeEach
@@ -41,6 +42,7 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
         channel.freezeTime();
         final List<ApiMethod<?, ?>> methods = List.of(
                 method("/unary", MethodDescriptor.MethodType.UNARY),
+                method("/v3/both", MethodDescriptor.MethodType.BIDI_STREAMING),
                 method("/stream", MethodDescriptor.MethodType.SERVER_STREAMING));
         HttpCalls.serve(channel, 1 << 20, memory, HttpCalls.byPath(methods), Map.of());
     }
@@ -49,6 +51,61 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     void disconnect() {
         channel.finishAndReleaseAll();
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void shouldReadSeveralRequestsFromTheBodyOfAnOldClient() {
+        receive(
+                "POST /v3beta/both HTTP/1.0\r\nConnection: keep-alive\r\nContent-Length: 16\r\n\r\n{\"limit\":5.0}\n{}");
+        answer(SEVEN);
+
+        assertThat(limits).containsExactly(5L, 0L);
+        assertThat(sent()).endsWith("\r\n\r\n{\"result\":{\"count\":\"7\"}}\n");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldServeAStreamOverAWebSocket() {
+        upgrade("http://node:1");
+        frame("{\"limit\":5}");
+        calls.get(0).send(SEVEN);
+        frame("{\"limit\":6}");
+        frame("{\"limit\":6.5}");
+
+        assertThat(limits).containsExactly(5L, 6L);
+        assertThat(sent()).containsSubsequence(" 101 ", "{\"result\":{\"count\":\"7\"}}", "bad value");
+        assertThat(isCancelled).isTrue();
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldEndAWebSocketThatSendsTooFarAhead() {
+        upgrade("http://node:1");
+        calls.get(0).holdRequests(1 << 20);
+        frame("{}");
+
+        assertThat(sent()).contains("too many requests");
+        assertThat(limits).isEmpty();
+    }
+
+    @Test
+    void shouldRejectTheWebSocketOfAnotherSite() {
+        upgrade("http://other.node:1");
+
+        assertThat(sent()).contains(" 403 ");
+        assertThat(calls).isEmpty();
+    }
+
+    private void upgrade(final String origin) {
+        receive(
+                "GET /v3/both HTTP/1.1\r\nHost: node:1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: a\r\nOrigin: "
+                        + origin + "\r\n\r\n");
+    }
+
+    /** Receives a short text frame whose mask is 0. */
+    private void frame(final String text) {
+        channel.writeInbound(
+                Unpooled.buffer().writeShort(0x8180 | text.length()).writeInt(0).writeBytes(text.getBytes(UTF_8)));
     }
 
     @Test
@@ -193,7 +250,9 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     }
 
     @Override
-    public void onRequest(final RangeRequest request) {}
+    public void onRequest(final RangeRequest request) {
+        limits.add(request.limit());
+    }
 
     @Override
     public void onLastRequest() {}

@@ -2,60 +2,102 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
 import io.balsa.etcd.protobuf.MessageType;
-import io.etcd.jetcd.api.AuthRoleGetResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.LeaderResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
+import io.etcd.jetcd.api.lock.LockRequest;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the records with the classes that the compiler of Protocol Buffers has generated for jetcd. */
 final class MessagesTest {
-    private static final int MESSAGES = 200;
+    private static final int MESSAGES = Boolean.getBoolean("balsa.thorough") ? 200 : 30;
     private static final int MAX_DEPTH = 4;
 
-    static Stream<Arguments> types() {
-        return Stream.of(
-                arguments(KvMessages.TxnRequest.class, TxnRequest.getDefaultInstance()),
-                arguments(KvMessages.TxnResponse.class, TxnResponse.getDefaultInstance()),
-                arguments(KvMessages.DeleteRangeResponse.class, DeleteRangeResponse.getDefaultInstance()),
-                arguments(WatchMessages.WatchRequest.class, WatchRequest.getDefaultInstance()),
-                arguments(WatchMessages.WatchResponse.class, WatchResponse.getDefaultInstance()),
-                arguments(LeaseMessages.LeaseTimeToLiveResponse.class, LeaseTimeToLiveResponse.getDefaultInstance()),
-                arguments(ClusterMessages.MemberAddResponse.class, MemberAddResponse.getDefaultInstance()),
-                arguments(MaintenanceMessages.StatusResponse.class, StatusResponse.getDefaultInstance()),
-                arguments(AuthMessages.RoleGetResponse.class, AuthRoleGetResponse.getDefaultInstance()),
-                arguments(LockMessages.LeaderResponse.class, LeaderResponse.getDefaultInstance()));
+    /** The messages that jetcd lacks. */
+    private static final String FURTHER = """
+            name: "further.proto" syntax: "proto3" package: "etcdserverpb" dependency: "rpc.proto"
+            message_type { name: "Empty" }
+            message_type { name: "LeaseStatus" field { name: "ID" number: 1 type: TYPE_INT64 } }
+            message_type { name: "Leases" field { name: "header" number: 1 type_name: "ResponseHeader" }
+              field { name: "leases" number: 2 type_name: "LeaseStatus" label: LABEL_REPEATED } }
+            message_type { name: "Enabled" field { name: "header" number: 1 type_name: "ResponseHeader" }
+              field { name: "enabled" number: 2 type: TYPE_BOOL } field { name: "authRevision" number: 3 type: TYPE_UINT64 } }
+            message_type { name: "Question" field { name: "service" number: 1 type: TYPE_STRING } }
+            message_type { name: "Health" field { name: "status" number: 1 type_name: "Serving" } }
+            enum_type { name: "Serving" value { name: "UNKNOWN" number: 0 } value { name: "SERVING" number: 1 }
+              value { name: "NOT_SERVING" number: 2 } value { name: "SERVICE_UNKNOWN" number: 3 } }
+            service { name: "Further"
+              method { name: "LeaseLeases" input_type: "Empty" output_type: "Leases" }
+              method { name: "AuthStatus" input_type: "Empty" output_type: "Enabled" }
+              method { name: "Check" input_type: "Question" output_type: "Health" }
+              method { name: "Watch" input_type: "Question" output_type: "Health" } }
+            """;
+
+    @Test
+    void shouldKeepAllFieldsOfAllMethods(@TempDir final Path folder) throws Exception {
+        final FileDescriptor main = TxnRequest.getDescriptor().getFile();
+        final FileDescriptor further = FileDescriptor.buildFrom(
+                TextFormat.parse(FURTHER, FileDescriptorProto.class), new FileDescriptor[] {main});
+        final Map<String, MethodDescriptor> known = Stream.of(
+                        main,
+                        further,
+                        LeaderResponse.getDescriptor().getFile(),
+                        LockRequest.getDescriptor().getFile())
+                .flatMap(file -> file.getServices().stream())
+                .flatMap(service -> service.getMethods().stream())
+                .collect(Collectors.toMap(MethodDescriptor::getFullName, method -> method));
+        try (GatewayNode node = GatewayNode.start(folder)) {
+            assertThat(node.methods()).isNotEmpty().allSatisfy(method -> {
+                final MethodDescriptor reference = known.getOrDefault(
+                        method.name().replace('/', '.'),
+                        known.get(method.name().replaceFirst(".*/", "etcdserverpb.Further.")));
+                assertThat(reference).as(method.name()).isNotNull();
+                compare(method.requestType(), DynamicMessage.getDefaultInstance(reference.getInputType()));
+                compare(method.answerType(), DynamicMessage.getDefaultInstance(reference.getOutputType()));
+            });
+        }
     }
 
-    @ParameterizedTest
-    @MethodSource("types")
-    <T extends Record> void shouldKeepAllFields(final Class<T> recordClass, final Message generated) throws Exception {
-        final MessageType<T> type = MessageType.of(recordClass);
+    /** Returns the names of the fields that are set, as in JSON. Equal bytes alone would not show that two fields are swapped. */
+    private static Stream<String> names(final Object value) {
+        if (value instanceof Message message) {
+            return message.getAllFields().entrySet().stream()
+                    .flatMap(field ->
+                            Stream.concat(Stream.of('"' + field.getKey().getName() + "\":"), names(field.getValue())));
+        }
+        if (value instanceof EnumValueDescriptor constant) {
+            return constant.getNumber() == 0 ? Stream.empty() : Stream.of('"' + constant.getName() + '"');
+        }
+        return value instanceof List<?> list ? list.stream().flatMap(MessagesTest::names) : Stream.empty();
+    }
+
+    private static <T extends Record> void compare(final MessageType<T> type, final Message generated)
+            throws IOException {
         final Random random = new Random(1);
         for (int i = 0; i < MESSAGES; i++) {
             final Message message = fill(generated.newBuilderForType(), random, MAX_DEPTH);
@@ -64,6 +106,10 @@ final class MessagesTest {
 
             final byte[] written = BinaryWriter.toBytes(type, read);
             assertThat(generated.getParserForType().parseFrom(written)).isEqualTo(message);
+            final String json = new String(JsonWriter.write(type, read), StandardCharsets.UTF_8);
+            assertThat(names(message))
+                    .as(generated.getDescriptorForType().getName())
+                    .allMatch(json::contains);
             final T fromJson = JsonReader.read(type, JsonWriter.write(type, read));
             assertThat(BinaryWriter.toBytes(type, fromJson)).isEqualTo(written);
         }

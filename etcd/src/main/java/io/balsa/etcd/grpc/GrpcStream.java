@@ -179,6 +179,11 @@ public final class GrpcStream {
         });
     }
 
+    /** Returns why the call has ended. Only {@link Listener#onCancel} may call this. */
+    public Status endStatus() {
+        return result == null ? Status.CANCELLED : result;
+    }
+
     /** Ends the call against the will of its listener, whose {@code onCancel} is called. */
     public void interrupt(final Status status) {
         connection.execute(() -> abandon(status));

@@ -42,16 +42,22 @@ public final class JsonReader {
      * @throws InvalidMessageException if the text is not a message of this type
      */
     public static <T extends Record> T read(final MessageType<T> type, final byte[] text) {
+        return read(type, text, 1).get(0);
+    }
+
+    /** Reads at least one and at most {@code most} messages that follow each other; see {@link #read(MessageType, byte[])}. */
+    public static <T extends Record> List<T> read(final MessageType<T> type, final byte[] text, final int most) {
         try (JsonParser json = FACTORY.createParser(text)) {
-            final JsonToken first = json.nextToken();
-            if (first == null) {
-                return type.create(type.defaults());
+            final JsonReader reader = new JsonReader(json, new ReadLimits(text.length));
+            final List<T> messages = new ArrayList<>(1);
+            while (json.nextToken() != null) {
+                if (messages.size() == most) {
+                    throw new InvalidMessageException(
+                            "unexpected text after the JSON message: type=" + type.name() + ", maxMessages=" + most);
+                }
+                messages.add(reader.readMessage(type));
             }
-            final T message = new JsonReader(json, new ReadLimits(text.length)).readMessage(type);
-            if (json.nextToken() != null) {
-                throw new InvalidMessageException("unexpected text after the JSON message: type=" + type.name());
-            }
-            return message;
+            return messages.isEmpty() ? List.of(type.create(type.defaults())) : messages;
         } catch (final IOException e) {
             throw new InvalidMessageException("not JSON: cause=" + e.getMessage(), e);
         }
@@ -112,10 +118,13 @@ public final class JsonReader {
     }
 
     private long readLong(final MessageField field) throws IOException {
-        if (json.currentToken() != JsonToken.VALUE_NUMBER_INT && json.currentToken() != JsonToken.VALUE_STRING) {
+        if (!json.currentToken().isNumeric() && json.currentToken() != JsonToken.VALUE_STRING) {
             throw bad(field);
         }
-        final String text = json.getText();
+        // Languages with one type of numbers write 10.0.
+        final String text = json.currentToken() == JsonToken.VALUE_NUMBER_FLOAT
+                ? json.getText().replaceFirst("\\.0+$", "")
+                : json.getText();
         try {
             return field.isUnsigned ? Long.parseUnsignedLong(text) : Long.parseLong(text);
         } catch (final NumberFormatException e) {
