@@ -215,9 +215,9 @@ public final class Replica {
     private void tickReports(final long nowNs) {
         final ReplicaLinks links = parts.links();
         if (links == null) {
-            parts.reports().tick(1, 0);
+            parts.reports().tick();
         } else {
-            parts.reports().tick(rest.onTick(nowNs), links.router().reportTicks());
+            parts.reports().tickOnLinks(rest.onTick(nowNs), links.router().reportTicks());
             // The shared log takes these writes without waiting for the disk.
             parts.peerIndexes().doWork();
         }

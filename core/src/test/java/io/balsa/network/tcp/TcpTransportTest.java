@@ -46,8 +46,25 @@ class TcpTransportTest {
     }
 
     @Test
+    void shouldWriteABatchWithOneCall() {
+        awaitConnected();
+        node2.transport().batchWrites();
+        final long writes = node2.count(NetworkCounter.WRITES);
+
+        for (int i = 0; i < 10; i++) {
+            offer(node2, 1, TestFrames.MIN_LENGTH, 8);
+        }
+        assertThat(node2.transport().queuedBytes(1)).isEqualTo(10 * (TestFrames.MIN_LENGTH + 8));
+        node2.transport().flush();
+
+        assertThat(node2.count(NetworkCounter.WRITES)).isEqualTo(writes + 1);
+        TcpNode.await("all messages", () -> handler1.numbers().size() == 10, node1);
+    }
+
+    @Test
     void shouldDeliverMessagesOfAllLengthsInOrder() {
         awaitConnected();
+        node2.transport().batchWrites();
         Seeds.forEach(TcpTransportTest.class, 10, seed -> {
             final Random random = new Random(seed);
             handler1.numbers().clear();
@@ -58,7 +75,11 @@ class TcpTransportTest {
                 final boolean isTo1 = random.nextBoolean();
                 offerRandom(random, isTo1 ? node2 : node1, isTo1 ? 1 : 2, isTo1 ? sentTo1 : sentTo2);
                 TcpNode.run(random.nextInt(4) == 0 ? 1 : 0, random.nextBoolean() ? node1 : node2);
+                if (random.nextInt(20) == 0) {
+                    node2.transport().flush();
+                }
             }
+            node2.transport().flush();
 
             TcpNode.await(
                     "all messages",

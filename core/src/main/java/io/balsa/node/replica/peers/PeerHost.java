@@ -21,8 +21,13 @@ final class PeerHost {
 
     /** The signs of life of one loop of the other host. */
     static final class Pulse {
+        private final int loop;
         private long silentNs;
         private boolean isSilent;
+
+        Pulse(final int loop) {
+            this.loop = loop;
+        }
 
         void onHeard() {
             silentNs = 0;
@@ -59,10 +64,14 @@ final class PeerHost {
     }
 
     Pulse pulse(final int loop) {
-        while (pulses.size() <= loop) {
-            pulses.add(new Pulse());
+        for (int i = 0; i < pulses.size(); i++) {
+            if (pulses.get(i).loop == loop) {
+                return pulses.get(i);
+            }
         }
-        return pulses.get(loop);
+        final Pulse pulse = new Pulse(loop);
+        pulses.add(pulse);
+        return pulse;
     }
 
     /** Lets time pass. Returns whether a loop has fallen silent, or is heard again. */

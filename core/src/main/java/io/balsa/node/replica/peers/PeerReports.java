@@ -105,12 +105,20 @@ public final class PeerReports implements IndexReportHandler {
         newPeers.withholdPayloadsFrom(this::isWitness);
     }
 
+    public void tick() {
+        tick(1, 0, true);
+    }
+
     /**
-     * Sends the reports that are due.
+     * Like {@link #tick}, on a host with many groups. The zone is not repeated, because it would wake the peers.
      *
      * @param leastTicks ticks until the next report, if that is more than an election timeout
      */
-    public void tick(final long elapsedTicks, final int leastTicks) {
+    public void tickOnLinks(final long elapsedTicks, final int leastTicks) {
+        tick(elapsedTicks, leastTicks, false);
+    }
+
+    private void tick(final long elapsedTicks, final int leastTicks, final boolean repeatsZone) {
         ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
         ticks += elapsedTicks;
         final boolean isDue = ticks >= dueTick;
@@ -126,7 +134,7 @@ public final class PeerReports implements IndexReportHandler {
             remember(peer);
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
-            } else if (isDue) {
+            } else if (isDue && repeatsZone) {
                 // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows
                 // the zone.
                 tellZone(peer);

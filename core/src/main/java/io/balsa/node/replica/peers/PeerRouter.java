@@ -41,7 +41,7 @@ public final class PeerRouter implements FrameHandler, Transport {
      */
     static final int LINKS_PER_TICK = 512;
 
-    /** Waiting groups that get a turn in one cycle. Few enough that the first in line finds the queue still short. */
+    /** Waiting groups that get a turn in one cycle. Each may add a long message to the queue. */
     private static final int TURNS_PER_CYCLE = 4;
 
     /**
@@ -369,6 +369,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             final ReplicaLinks.Link link = replica == null ? null : replica.find(host.id);
             if (replica != null && link != null) {
                 link.isWaiting = false;
+                link.hasTurn = true;
                 replica.owner.markReady();
             }
         }

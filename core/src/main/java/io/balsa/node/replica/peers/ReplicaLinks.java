@@ -44,6 +44,10 @@ public final class ReplicaLinks implements Transport {
         boolean isOpen;
         boolean isTold;
         boolean isWaiting;
+
+        /** Whether the group has waited, and may now send one body even into a long queue. */
+        boolean hasTurn;
+
         private boolean hasReported;
         private long bodyEnd;
 
@@ -181,7 +185,9 @@ public final class ReplicaLinks implements Transport {
     }
 
     private boolean takeTurn(final Link link, final int bodyLength) {
-        if (!link.isWaiting && !link.host.admits(router.queuedBytes(link.host.id), bodyLength, link.bodyEnd)) {
+        if (link.hasTurn) {
+            link.hasTurn = false;
+        } else if (!link.isWaiting && !link.host.admits(router.queuedBytes(link.host.id), bodyLength, link.bodyEnd)) {
             link.isWaiting = true;
             link.host.waitingGroups.addInt(groupId);
         }

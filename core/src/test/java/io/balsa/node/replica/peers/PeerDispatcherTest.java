@@ -96,6 +96,27 @@ class PeerDispatcherTest {
     }
 
     @Test
+    void shouldSkipUnknownFieldsFromVersion8On() {
+        final UnsafeBuffer known = appendRequest(0, 5, 9);
+        final int headLength = PeerPublisher.MAX_HEAD_LENGTH;
+        final int bodyLength = known.capacity() - headLength;
+        final UnsafeBuffer grown = new UnsafeBuffer(ByteBuffer.allocateDirect(known.capacity() + 16));
+        grown.putBytes(0, known, 0, headLength);
+        grown.setMemory(headLength, 16, (byte) -1);
+        grown.putBytes(headLength + 16, known, headLength, bodyLength);
+        core.writingFrom(1);
+
+        for (final int version : new int[] {7, 8}) {
+            header(grown).blockLength(AppendRequestEncoder.BLOCK_LENGTH + 16).version(version);
+            WireFrame.seal(grown, 0, headLength + 16 - WireFrame.HEADER_LENGTH, bodyLength, checksum);
+            assertThat(isTaken(grown)).isEqualTo(version == 8);
+        }
+
+        assertThat(log.lastIndex()).isEqualTo(leaderLog.lastIndex()).isPositive();
+        assertSameEntries();
+    }
+
+    @Test
     void shouldRejectUnknownMessages() {
         assertRefused(m -> header(m).schemaId(1002));
         assertRefused(m -> header(m).version(MessageHeaderEncoder.SCHEMA_VERSION + 1));
