@@ -39,6 +39,13 @@ class ExplorerTest {
         "emptied, 3, 9, 50",
         "report, 3, 9, 500",
         "mixed, 3, 10, 1000",
+        "rest-work, 3, 100, 4000",
+        "rest-reads, 3, 100, 50000",
+        "rest-links, 3, 100, 30000",
+        "rest-leaders, 3, 11, 20000",
+        "rest-members, 3, 100, 30000",
+        "rest-loss, 3, 100, 50000",
+        "rest-lease, 3, 100, 20000",
         "stale, 5, 6, 5000"
     })
     void shouldFindNoViolationInAnyWorld(final String plan, final int nodes, final int depth, final int leastStates) {

@@ -46,6 +46,14 @@ class MutationTest {
         "forbidden-lease-used, mixed, 9, linearizable reads",
         "membership-before-its-mark, membership, 3, marks",
         "message-before-the-mark-is-cleared, loss, 12, marks",
+        "rest-outlives-the-leader, rest-members, 2, endless rest",
+        "refused-wake-forgotten, rest-members, 4, endless rest",
+        "removed-member-sleeps, rest-members, 7, endless rest",
+        "rest-without-a-quorum, rest-links, 3, endless rest",
+        "returned-member-left-behind, rest-links, 8, endless rest",
+        "rest-under-a-silent-host, rest-links, 2, endless rest",
+        "rest-with-a-waiting-read, rest-reads, 2, endless rest",
+        "lease-forgotten-after-a-rest, rest-lease, 11, linearizable reads",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 5, early report"
     })
