@@ -247,11 +247,15 @@
             <include>io/balsa/client/EventHandler.java</include>
             <include>io/balsa/client/FreePorts.java</include>
             <include>io/balsa/client/GroupClient.java</include>
+            <include>io/balsa/client/HostAdmin.java</include>
+            <include>io/balsa/client/HostStatus.java</include>
+            <include>io/balsa/client/HostSurvey.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>
             <include>io/balsa/client/LeaderDiskFullException.java</include>
             <include>io/balsa/client/NoLeaderException.java</include>
             <include>io/balsa/client/PipelinedClient.java</include>
             <include>io/balsa/client/ReadMode.java</include>
+            <include>io/balsa/client/ReplicaReport.java</include>
             <include>io/balsa/client/ReplyHandler.java</include>
             <include>io/balsa/client/RequestRejectedException.java</include>
             <include>io/balsa/client/ResponseLostException.java</include>

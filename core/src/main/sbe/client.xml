@@ -117,6 +117,7 @@
         <field name="maxResponseBytes" id="5" type="int32" description="Largest body of a reply"/>
         <field name="logOrigin" id="7" type="int64"
                description="Origin of the node's log, 0 if unknown. With another origin, sessions are lost. Missing in the first release"/>
+        <field name="hasGroups" id="9" type="uint8" description="1 for a RaftHost, 0 for a RaftNode; older releases end the block before this field"/>
         <data name="leaderAddress" id="6" type="text" description="Client address of the leader, host:port; may be empty"/>
         <data name="memberAddresses" id="8" type="text"
               description="Client addresses of the other members, id=host:port,id=host:port; may be empty. Older releases end the message before it"/>
@@ -280,4 +281,9 @@
     </sbe:message>
 
     <sbe:message name="ChannelClose" id="21" description="The client ends the current channel"/>
+
+    <sbe:message name="HostRequest" id="22"
+                 description="Administers a host, on a connection to the host itself, one request at a time; body: a HostCall. Answered by Reply">
+        <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.hosts.HostDesk;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
@@ -113,6 +114,13 @@ public interface ClientPort extends AutoCloseable {
      * @hidden only the host uses it
      */
     default void addReplies(final EgressRing replies) {}
+
+    /**
+     * Sets the receiver of the requests for the host itself.
+     *
+     * @hidden only the host uses it
+     */
+    default void useDesk(final HostDesk desk) {}
 
     /** Returns the counters of the port. */
     GatewayCounters counters();

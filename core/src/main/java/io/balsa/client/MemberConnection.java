@@ -441,7 +441,7 @@ final class MemberConnection implements AutoCloseable {
         connection.checkCertificate(welcome.clusterId(), nodeId);
         maxCommandBytes = welcome.maxCommandBytes();
         messages.largestFrame(ClientFrame.largestLength(maxCommandBytes, welcome.maxResponseBytes()));
-        isFirstRelease = header.blockLength() < ClientWelcomeDecoder.BLOCK_LENGTH;
+        isFirstRelease = header.blockLength() <= ClientWelcomeDecoder.logOriginEncodingOffset();
         logOrigin = isFirstRelease ? 0 : welcome.logOrigin();
         if (wantsLeader && welcome.leaderId() != nodeId) {
             note("is not the leader, and knows "

@@ -3,6 +3,8 @@ package io.balsa.client;
 import io.balsa.client.connection.MemberList;
 import io.balsa.client.connection.NodeConnection;
 import io.balsa.client.connection.WrongPort;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
@@ -11,6 +13,7 @@ import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
 import io.balsa.codec.sbe.client.LeaderChangeDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.PongDecoder;
+import io.balsa.codec.sbe.client.RefusalReason;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.StatusReplyDecoder;
 import io.balsa.link.MemberAddress;
@@ -63,6 +66,9 @@ public final class StatusProbe implements AutoCloseable {
     private final RequestEncoder encoder = new RequestEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private int groupId = ClientFrame.NO_GROUP;
+    private long foundClusterId;
+    private boolean hasGroups;
+    private HostDesk.@Nullable Answer hostAnswer;
     private boolean greeted;
     /** Whether the node has sent anything over this connection. */
     private boolean heard;
@@ -196,6 +202,24 @@ public final class StatusProbe implements AutoCloseable {
         return MemberList.withoutAddress(memberList);
     }
 
+    /** Returns whether the node has shown that it is a {@code RaftHost}, in its welcome or by refusing group 0. */
+    public boolean hasGroups() {
+        return hasGroups;
+    }
+
+    long foundClusterId() {
+        return foundClusterId;
+    }
+
+    HostDesk.Answer askHost(final HostCall call, final Duration timeout) {
+        hostAnswer = null;
+        ask(
+                timeout,
+                () -> encoder.hostRequest(connection.sendBuffer(), CORRELATION_ID, call.encode()),
+                () -> hostAnswer != null);
+        return Objects.requireNonNull(hostAnswer);
+    }
+
     private ByteBuffer askForBody(final Duration timeout, final Runnable question) {
         body = null;
         ask(timeout, question, () -> body != null);
@@ -323,11 +347,12 @@ public final class StatusProbe implements AutoCloseable {
         header.wrap(buffer, frameOffset + WireFrame.HEADER_LENGTH);
         final int offset = frameOffset + ClientFrame.HEAD_LENGTH;
         switch (header.templateId()) {
-            case ClientRefusedDecoder.TEMPLATE_ID ->
-                throw new ConnectionRefusedException("refused by " + address + ": "
-                        + new ClientRefusedDecoder()
-                                .wrap(buffer, offset, header.blockLength(), header.version())
-                                .reasonText());
+            case ClientRefusedDecoder.TEMPLATE_ID -> {
+                final ClientRefusedDecoder refused =
+                        new ClientRefusedDecoder().wrap(buffer, offset, header.blockLength(), header.version());
+                hasGroups |= groupId <= 0 && refused.reasonRaw() >= RefusalReason.UNKNOWN_GROUP.value();
+                throw new ConnectionRefusedException("refused by " + address + ": " + refused.reasonText());
+            }
             case StatusReplyDecoder.TEMPLATE_ID -> {
                 final StatusReport received = decode(
                         new StatusReplyDecoder().wrap(buffer, offset, header.blockLength(), header.version()),
@@ -340,6 +365,9 @@ public final class StatusProbe implements AutoCloseable {
                 final ClientWelcomeDecoder welcome =
                         new ClientWelcomeDecoder().wrap(buffer, offset, header.blockLength(), header.version());
                 connection.checkCertificate(welcome.clusterId(), welcome.nodeId());
+                foundClusterId = welcome.clusterId();
+                hasGroups = header.blockLength() > ClientWelcomeDecoder.hasGroupsEncodingOffset()
+                        && welcome.hasGroups() != 0;
                 welcome.skipLeaderAddress();
                 memberList = MemberList.text(welcome, frameOffset + frameLength);
             }
@@ -352,6 +380,13 @@ public final class StatusProbe implements AutoCloseable {
         final int status = new ReplyDecoder()
                 .wrap(buffer, offset, header.blockLength(), header.version())
                 .status();
+        final byte[] bytes = new byte[length - header.blockLength()];
+        buffer.getBytes(offset + header.blockLength(), bytes);
+        if (groupId == ClientFrame.HOST) {
+            hostAnswer = new HostDesk.Answer(
+                    Objects.requireNonNullElse(ResponseStatus.find(status), ResponseStatus.QUERY_FAILED), bytes);
+            return;
+        }
         if (status != ResponseStatus.OK.code()) {
             final int textOffset = offset + header.blockLength();
             final String reason = buffer.getStringWithoutLengthUtf8(textOffset, length - header.blockLength());
@@ -360,11 +395,9 @@ public final class StatusProbe implements AutoCloseable {
             }
             throw new IOException("answered " + ResponseStatus.find(status) + " " + reason);
         }
-        final byte[] bytes = new byte[length - header.blockLength()];
         if (bytes.length < Long.BYTES) {
             throw new IOException("answer too short: bytes=" + bytes.length);
         }
-        buffer.getBytes(offset + header.blockLength(), bytes);
         body = bytes;
     }
 

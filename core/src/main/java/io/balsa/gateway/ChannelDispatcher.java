@@ -6,6 +6,7 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ChannelCloseDecoder;
 import io.balsa.codec.sbe.client.ChannelSwitchDecoder;
 import io.balsa.codec.sbe.client.ClientHelloDecoder;
+import io.balsa.codec.sbe.client.HostRequestDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.PingDecoder;
 import io.balsa.codec.sbe.client.RefusalReason;
@@ -31,6 +32,7 @@ final class ChannelDispatcher {
     private final GatewayCounters counters;
     private final RefusalLog refusalLog;
     private final RequestDispatcher requests;
+    private final HostRequests host;
     private final ParkedFrames parked = new ParkedFrames(this::retry);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ClientHelloDecoder hello = new ClientHelloDecoder();
@@ -42,7 +44,9 @@ final class ChannelDispatcher {
             final ConnectionTable connections,
             final ReplyWriter writer,
             final GatewayCounters counters,
-            final RefusalLog refusalLog) {
+            final RefusalLog refusalLog,
+            final HostRequests host) {
+        this.host = host;
         this.config = config;
         this.groups = groups;
         this.connections = connections;
@@ -55,7 +59,7 @@ final class ChannelDispatcher {
     /** Starts a duty cycle. Returns the amount of work. */
     int beginCycle() {
         requests.beginCycle();
-        return parked.retry();
+        return parked.retry() + host.beginCycle();
     }
 
     /** Handles a complete, undamaged frame of at least {@link ClientFrame#MIN_LENGTH} bytes. */
@@ -86,7 +90,9 @@ final class ChannelDispatcher {
                     : Verdict.TAKEN;
         }
         if (channel.isRoot()) {
-            return Verdict.BAD;
+            return templateId == HostRequestDecoder.TEMPLATE_ID
+                    ? host.onFrame(root, header, buffer, offset, length)
+                    : Verdict.BAD;
         }
         if (templateId == ChannelCloseDecoder.TEMPLATE_ID) {
             connections.end(channel);
@@ -180,7 +186,7 @@ final class ChannelDispatcher {
         if (channel.isRoot()) {
             connection.welcome(version);
         }
-        writer.welcome(channel);
+        writer.welcome(channel, host.hasGroups());
         return Verdict.TAKEN;
     }
 
@@ -188,6 +194,15 @@ final class ChannelDispatcher {
     private void refuseGroup(final GatewayChannel channel, final int version, final int groupId) {
         if (version > 0) {
             writer.changedMembers(channel.connection());
+        }
+        final String reason = host.whyNotServed(groupId);
+        if (reason != null) {
+            writer.refused(
+                    channel,
+                    RefusalReason.UNAVAILABLE,
+                    "the replica does not run: groupId=" + groupId + ", nodeId=" + config.nodeId() + ", reason="
+                            + reason);
+            return;
         }
         writer.refused(
                 channel,

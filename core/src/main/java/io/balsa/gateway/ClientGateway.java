@@ -8,6 +8,7 @@ import io.balsa.client.LocalPort;
 import io.balsa.client.ServedGroup;
 import io.balsa.client.SessionGuard;
 import io.balsa.client.StatusSource;
+import io.balsa.client.hosts.HostDesk;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public final class ClientGateway implements ClientPort {
     private final ReplyWriter writer;
     private final ReplyRouter router;
     private final ChannelDispatcher dispatcher;
+    private final HostRequests hostRequests;
     private final RequestReader reader;
     private final ConnectionAcceptor acceptor;
     private final GatewayLocalPort localPort;
@@ -84,11 +86,12 @@ public final class ClientGateway implements ClientPort {
         connections = new ConnectionTable(config.maxConnections(), memory, counters);
         writer = new ReplyWriter(config, addresses, connections, counters);
         router = new ReplyRouter(config.gatewayId(), connections, groups, writer);
-        dispatcher = new ChannelDispatcher(config, groups, connections, writer, counters, refusalLog);
+        localPort = new GatewayLocalPort(config, addresses, wakeUp);
+        hostRequests = new HostRequests(config, connections, writer, localPort::signal);
+        dispatcher = new ChannelDispatcher(config, groups, connections, writer, counters, refusalLog, hostRequests);
         reader = new RequestReader(
                 config.connectionBufferBytes(), connections, dispatcher, writer, counters, refusalLog);
         acceptor = new ConnectionAcceptor(selector, config.bindAddress(), connections, reader, counters);
-        localPort = new GatewayLocalPort(config, addresses, wakeUp);
         localAcceptor = new LocalAcceptor(localPort, connections, reader, counters);
     }
 
@@ -137,6 +140,11 @@ public final class ClientGateway implements ClientPort {
     @Override
     public boolean isOpen(final long connectionId) {
         return connections.isOpen(connectionId);
+    }
+
+    @Override
+    public void useDesk(final HostDesk desk) {
+        hostRequests.use(desk);
     }
 
     @Override

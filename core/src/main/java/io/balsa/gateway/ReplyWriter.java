@@ -69,7 +69,7 @@ final class ReplyWriter {
         toFlush = new GatewayConnection[connections.capacity()];
     }
 
-    void welcome(final GatewayChannel channel) {
+    void welcome(final GatewayChannel channel, final boolean hasGroups) {
         final GatewayGroup group = channel.group;
         final int leaderId = group == null ? 0 : group.leaderId();
         final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
@@ -80,6 +80,7 @@ final class ReplyWriter {
                     .leaderId(leaderId)
                     .maxCommandBytes(config.maxCommandBytes())
                     .maxResponseBytes(config.maxResponseBytes())
+                    .hasGroups((short) (hasGroups ? 1 : 0))
                     .logOrigin(group == null ? 0 : group.served().status().logOrigin())
                     .leaderAddress(addresses.of(leaderId))
                     .memberAddresses(

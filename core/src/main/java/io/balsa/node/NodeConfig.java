@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The settings can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id},
  * {@code members}, {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code archive.dir}, {@code sync.policy},
- * {@code threading.mode}, {@code leader.preferred}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error,
- * because a misspelled setting would otherwise be ignored.
+ * {@code threading.mode}, {@code leader.preferred}, {@code admin.users}, and those of {@link TlsConfig} and {@link NodeSetting}. An
+ * unknown key is an error, because a misspelled setting would otherwise be ignored.
  *
  * <p>Threading: immutable.
  */
@@ -40,7 +40,8 @@ public final class NodeConfig {
             "archive.dir",
             "sync.policy",
             "threading.mode",
-            "leader.preferred");
+            "leader.preferred",
+            "admin.users");
 
     private final long clusterId;
     private final int nodeId;
@@ -49,6 +50,7 @@ public final class NodeConfig {
     private final int[] preferredLeaders;
     private final boolean isAdvertised;
     private final @Nullable Member bound;
+    private final List<String> adminUsers;
     private final Path dataDirectory;
     private final @Nullable Path archiveDirectory;
     private final SyncPolicy syncPolicy;
@@ -68,6 +70,7 @@ public final class NodeConfig {
                 .sorted()
                 .toArray();
         preferredLeaders = builder.preferredLeaders;
+        adminUsers = builder.adminUsers;
         dataDirectory = required("data.dir", builder.dataDirectory);
         archiveDirectory = builder.archiveDirectory;
         syncPolicy = builder.syncPolicy;
@@ -171,6 +174,11 @@ public final class NodeConfig {
         return dataDirectory;
     }
 
+    /** Returns the users who may change the groups of a {@link RaftHost} over the network; see {@link Builder#adminUsers}. */
+    public List<String> adminUsers() {
+        return adminUsers;
+    }
+
     /** Returns the directory for the archive of the log, or null if the node keeps none. */
     public @Nullable Path archiveDirectory() {
         return archiveDirectory;
@@ -225,6 +233,9 @@ public final class NodeConfig {
         properties.setProperty("data.dir", settingOf(dataDirectory));
         if (archiveDirectory != null) {
             properties.setProperty("archive.dir", settingOf(archiveDirectory));
+        }
+        if (!adminUsers.isEmpty()) {
+            properties.setProperty("admin.users", String.join(",", adminUsers));
         }
         properties.setProperty("sync.policy", syncPolicy.name());
         properties.setProperty("threading.mode", threadingMode.name());
@@ -316,6 +327,7 @@ public final class NodeConfig {
         private int[] preferredLeaders = {};
         private String advertise = "";
         private String bind = "";
+        private List<String> adminUsers = List.of();
         private @Nullable Path dataDirectory;
         private @Nullable Path archiveDirectory;
         private SyncPolicy syncPolicy = SyncPolicy.EVERY_BATCH;
@@ -388,6 +400,19 @@ public final class NodeConfig {
         }
 
         /**
+         * Sets the users who may create, move and remove the groups of a {@link RaftHost} with {@link io.balsa.client.HostAdmin}. Default: none.
+         *
+         * @param names common names of client certificates, separated by commas; {@code *} for every client that can connect
+         */
+        public Builder adminUsers(final String names) {
+            adminUsers = Arrays.stream(names.split(",", -1))
+                    .map(String::strip)
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+            return this;
+        }
+
+        /**
          * Sets the directory for the archive of the log, which {@link io.balsa.backup.ArchiveBackup} reads. The node does not create this
          * directory.
          */
@@ -456,6 +481,7 @@ public final class NodeConfig {
                 case "first.members" -> firstMembers = SettingText.ids(key, value);
                 case "leader.preferred" -> preferredLeaders(SettingText.optionalIds(key, value));
                 case "advertise" -> advertise = value;
+                case "admin.users" -> adminUsers(value);
                 case "bind" -> bind = value;
                 case "data.dir" -> dataDirectory = SettingText.directory(key, value);
                 case "archive.dir" -> archiveDirectory = SettingText.directory(key, value);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.FakeCluster;
 import io.balsa.client.FakeNode;
 import io.balsa.client.ForeignFrames;
+import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
@@ -51,6 +52,28 @@ class ClientGatewayFrameTest {
         assertThat(client.receivedText()).contains("client=9", "node=0");
     }
 
+    @Test
+    void shouldSkipUnknownFieldsInVersion1() {
+        final RawClient client = gateway.connect();
+
+        client.send(concat(helloTo(0), grownQuery()));
+        gateway.runUntil(() -> client.frameCount() == 2);
+
+        assertThat(client.receivedText()).contains("question").doesNotContain("FIELD");
+    }
+
+    private static byte[] grownQuery() {
+        return withHeaderField(ForeignFrames.query(1, FakeCluster.bytes("FIELDquestion")), BLOCK_LENGTH_OFFSET, 13);
+    }
+
+    private static byte[] helloTo(final int groupId) {
+        return ForeignFrames.frame(out -> new RequestEncoder().hello(out, FakeCluster.CLUSTER_ID, groupId));
+    }
+
+    private static byte[] channelSwitch() {
+        return ForeignFrames.frame(out -> new RequestEncoder().channelSwitch(out, 1));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("garbage")
     void shouldCountAndCloseTheConnectionAndServeOthersWhenBytesAreInvalid(final String name, final byte[] bytes) {
@@ -95,6 +118,12 @@ class ClientGatewayFrameTest {
                 args(
                         "credentials too long",
                         concat(hello, ForeignFrames.changeCluster(new byte[ClientFrame.MAX_CREDENTIALS_LENGTH + 1]))),
+                args("hello without its group", withHeaderField(hello, VERSION_OFFSET, 1)),
+                args("longer block in version 0", concat(hello, grownQuery())),
+                args("channel without a host", concat(helloTo(0), channelSwitch())),
+                args("command to the host", concat(helloTo(-1), ForeignFrames.command(1, 1, "x"))),
+                args("short switch", concat(helloTo(-1), withHeaderField(channelSwitch(), BLOCK_LENGTH_OFFSET, 4))),
+                args("hello twice in a channel", concat(helloTo(-1), channelSwitch(), helloTo(0), helloTo(0))),
                 args("good, then garbage", concat(hello, ping(), FakeCluster.bytes("QUIT"))));
     }
 

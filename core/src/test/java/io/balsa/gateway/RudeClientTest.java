@@ -55,8 +55,14 @@ class RudeClientTest {
         final ConnectionTable table =
                 new ConnectionTable(2, new ConnectionBuffers(32 * 1024, Long.MAX_VALUE), counters);
         final ReplyWriter writer = new ReplyWriter(config, new ClientAddresses(config), table, counters);
-        final ChannelDispatcher dispatcher =
-                new ChannelDispatcher(config, new Int2ObjectHashMap<>(), table, writer, counters, new RefusalLog());
+        final ChannelDispatcher dispatcher = new ChannelDispatcher(
+                config,
+                new Int2ObjectHashMap<>(),
+                table,
+                writer,
+                counters,
+                new RefusalLog(),
+                new HostRequests(config, table, writer, () -> {}));
         final GatewayConnection.Events nothing = new NoEvents();
         try (Selector selector = Selector.open();
                 ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));

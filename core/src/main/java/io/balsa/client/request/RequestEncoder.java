@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.client.ChannelCloseEncoder;
 import io.balsa.codec.sbe.client.ChannelSwitchEncoder;
 import io.balsa.codec.sbe.client.ClientHelloEncoder;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.codec.sbe.client.HostRequestEncoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderEncoder;
 import io.balsa.codec.sbe.client.PingEncoder;
@@ -104,6 +105,17 @@ public final class RequestEncoder {
         channelClose.wrapAndApplyHeader(
                 out.buffer(), out.claim(ClientFrame.HEAD_LENGTH) + WireFrame.HEADER_LENGTH, header);
         out.commit(ClientFrame.HEAD_LENGTH);
+    }
+
+    /** Writes a request to a host. The buffer grows if it is full. */
+    public void hostRequest(final SendBuffer out, final long correlationId, final byte[] call) {
+        final int length = ClientFrame.HEAD_LENGTH + HostRequestEncoder.BLOCK_LENGTH + call.length;
+        out.makeRoom(length);
+        final HostRequestEncoder request = new HostRequestEncoder()
+                .wrapAndApplyHeader(out.buffer(), out.claim(length) + WireFrame.HEADER_LENGTH, header)
+                .correlationId(correlationId);
+        out.buffer().putBytes(request.limit(), call);
+        out.commit(length);
     }
 
     public boolean sessionOpen(final SendBuffer out, final long correlationId) {

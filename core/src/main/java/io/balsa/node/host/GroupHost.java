@@ -67,7 +67,9 @@ public final class GroupHost {
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
             openPorts();
             lastSteps.forEach(Runnable::run);
-            metrics = NodeMetrics.ofGroups(host, view.apply(new PublishedStatus(config, environment.clock())), groups);
+            final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
+            host.clientPort().useDesk(new RemoteAdmin(config, groups, process));
+            metrics = NodeMetrics.ofGroups(host, process, groups);
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
         } catch (final RuntimeException | Error e) {
             resources.abandon();

@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -65,7 +67,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private record OpenFolder(
             SnapshotStore snapshots, @Nullable DiskState state) {}
 
-    private final Map<Integer, HostedGroup> listed = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Integer, HostedGroup> listed = new ConcurrentSkipListMap<>();
     /** The groups whose state machine may be open, including those that are being created or removed. */
     private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
     /** The loops of the groups and tombstones that were created with another number of loops. */
@@ -303,11 +305,18 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> remove(final int groupId) {
+        return remove(groupId, group -> {});
+    }
+
+    /** @param check throws to keep the replica; runs on its loop, right before it stops */
+    CompletableFuture<Void> remove(final int groupId, final Consumer<HostedGroup> check) {
         return operations.add(groupId, loopOf(groupId), () -> {
             final HostedGroup group = listed.get(groupId);
-            return group == null
-                    ? CompletableFuture.completedFuture(null)
-                    : withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
+            if (group == null) {
+                return CompletableFuture.completedFuture(null);
+            }
+            check.accept(group);
+            return withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
         });
     }
 
@@ -387,6 +396,11 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** Returns the replicas that lead their groups. */
     public List<ReplicaParts> leaders() {
         return running().filter(HostedGroup::leads).toList();
+    }
+
+    /** Returns the groups from an id on, in order. */
+    Stream<HostedGroup> from(final int firstId) {
+        return listed.tailMap(firstId).values().stream();
     }
 
     Stream<HostedGroup> all() {

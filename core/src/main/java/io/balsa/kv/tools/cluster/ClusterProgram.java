@@ -1,5 +1,6 @@
 package io.balsa.kv.tools.cluster;
 
+import io.balsa.codec.ClientFrame;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.NodeProfile;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -70,6 +72,13 @@ public final class ClusterProgram {
             description = "Folder of the cluster; default: data/cluster in the work tree.")
     private @Nullable Path folder;
 
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            scope = ScopeType.INHERIT,
+            description = "Address this group of the hosts at --at.")
+    private @Nullable Integer groupId;
+
     @Mixin
     private final UserOption user = new UserOption();
 
@@ -90,7 +99,8 @@ public final class ClusterProgram {
         Collections.addAll(
                 all,
                 new JoinCommand(command::folder, command.user, START_TIMEOUT, out),
-                new TopCommand(command::cluster, out),
+                new TopCommand(command::cluster, command::members, out),
+                new HostsCommand(() -> command.groupId != null, out),
                 new KeyCommands.Get(clients, out),
                 new KeyCommands.Put(clients, out),
                 new KeyCommands.Append(clients, out),
@@ -178,6 +188,11 @@ public final class ClusterProgram {
         final ClusterSurvey survey = addresses == null
                 ? ClusterSurvey.of(cluster())
                 : members(addresses).surveyRunning();
+        if (survey.isOfHosts()) {
+            final HostTables tables = new HostTables(members(addresses).surveyHosts());
+            (isJson ? List.of(tables.json()) : tables.status(terminalWidth())).forEach(out::println);
+            return CommandLine.ExitCode.OK;
+        }
         if (isJson) {
             out.println(StatusTable.of(survey).json(survey.notesOnMissingAddresses()));
             return CommandLine.ExitCode.OK;
@@ -339,6 +354,7 @@ public final class ClusterProgram {
     }
 
     private ClusterFolder cluster() {
+        checkNoGroup();
         return ClusterLocation.find(folder);
     }
 
@@ -350,7 +366,11 @@ public final class ClusterProgram {
 
     /** @param addresses null for the cluster on this machine, which must be running */
     private ClusterMembers members(final @Nullable String addresses) {
-        return addresses == null ? membersOf(runningCluster()) : new ClusterMembers(addresses, 0, user, out);
+        CommandLines.checkAtLeast("--group", groupId, 0);
+        return addresses == null
+                ? membersOf(runningCluster())
+                : new ClusterMembers(
+                        addresses, 0, Objects.requireNonNullElse(groupId, ClientFrame.NO_GROUP), user, out);
     }
 
     private ClusterMembers membersOf(final ClusterFolder cluster) {
@@ -368,6 +388,14 @@ public final class ClusterProgram {
     }
 
     private Path folder() {
+        checkNoGroup();
         return ClusterLocation.folder(folder);
+    }
+
+    private void checkNoGroup() {
+        if (groupId != null) {
+            throw new IllegalArgumentException("the cluster on this machine has only one group: --group=" + groupId
+                    + "; omit --group, or name hosts with --at");
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.balsa.kv.tools.cluster;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.kv.tools.nodes.ClusterFolder;
@@ -12,7 +14,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -30,6 +34,7 @@ final class TopCommand implements Callable<Integer> {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final Supplier<ClusterFolder> localCluster;
+    private final Function<String, ClusterMembers> remoteCluster;
     private final PrintStream out;
 
     @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
@@ -46,7 +51,11 @@ final class TopCommand implements Callable<Integer> {
     private @Nullable Integer count;
 
     /** @param localCluster finds the cluster on this machine */
-    TopCommand(final Supplier<ClusterFolder> localCluster, final PrintStream out) {
+    TopCommand(
+            final Supplier<ClusterFolder> localCluster,
+            final Function<String, ClusterMembers> remoteCluster,
+            final PrintStream out) {
+        this.remoteCluster = remoteCluster;
         this.localCluster = localCluster;
         this.out = out;
     }
@@ -57,38 +66,71 @@ final class TopCommand implements Callable<Integer> {
             throw new IllegalArgumentException("out of range: --every=" + seconds
                     + (count == null ? "" : ", --count=" + count) + "; use 1 or more");
         }
-        final List<WatchedNode> nodes = nodes();
-        final ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
-        final boolean isTerminal = count == null && System.getProperty("balsa.columns") != null;
-        try (Screen screen = isTerminal ? new Terminal(out) : Screen.plain(out)) {
-            threads.invokeAll(nodes);
-            Duration pause = FIRST_INTERVAL;
-            for (int shown = 0; (count == null || shown < count) && !screen.awaitEnd(pause); shown++) {
-                threads.invokeAll(nodes);
-                final TopTable table = new TopTable();
-                nodes.forEach(node -> node.addTo(table));
-                screen.show(table.lines(screen.width()));
-                pause = Duration.ofSeconds(seconds);
-            }
-        } finally {
-            threads.shutdown();
-            CloseHelper.closeAll(nodes);
+        if (addresses == null) {
+            final ClusterFolder cluster = localCluster.get();
+            watchNodes(ClusterSurvey.of(cluster), address -> StatusProbe.of(address, cluster.clusterId()));
+            return CommandLine.ExitCode.OK;
+        }
+        final ClusterMembers members = remoteCluster.apply(addresses);
+        final ClusterSurvey survey = members.survey(PROBE_TIMEOUT);
+        if (survey.isOfHosts()) {
+            watchHosts(members);
+        } else {
+            watchNodes(survey, members::probe);
         }
         return CommandLine.ExitCode.OK;
     }
 
-    private List<WatchedNode> nodes() {
-        if (addresses != null) {
-            return nodes(ClusterSurvey.of(List.of(addresses.split(",", -1)), 0, PROBE_TIMEOUT), 0);
+    private void watchNodes(final ClusterSurvey survey, final Function<String, StatusProbe> probes)
+            throws InterruptedException {
+        final List<WatchedNode> nodes = survey.nodes().stream()
+                .map(node -> new WatchedNode(node.nodeId(), node.address(), probes.apply(node.address())))
+                .toList();
+        final ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
+        try {
+            threads.invokeAll(nodes);
+            show(width -> {
+                threads.invokeAll(nodes);
+                final TopTable table = new TopTable();
+                nodes.forEach(node -> node.addTo(table));
+                return table.lines(width);
+            });
+        } finally {
+            threads.shutdown();
+            CloseHelper.closeAll(nodes);
         }
-        final ClusterFolder cluster = localCluster.get();
-        return nodes(ClusterSurvey.of(cluster), cluster.clusterId());
     }
 
-    private static List<WatchedNode> nodes(final ClusterSurvey survey, final long clusterId) {
-        return survey.nodes().stream()
-                .map(node -> new WatchedNode(node.nodeId(), node.address(), clusterId))
-                .toList();
+    private void watchHosts(final ClusterMembers members) throws InterruptedException {
+        final HostSurvey[] last = {members.surveyHosts()};
+        // Ask all hosts that were found, so that the table goes on if the named host fails.
+        final ClusterMembers all = remoteCluster.apply(
+                last[0].hosts().values().stream().map(HostStatus::address).collect(Collectors.joining(",")));
+        show(width -> {
+            final HostSurvey before = last[0];
+            try {
+                last[0] = all.surveyHosts();
+                return new HostTables(last[0]).top(before, width);
+            } catch (final ClientException e) {
+                return List.of(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    private void show(final FreshTable table) throws InterruptedException {
+        final boolean isTerminal = count == null && System.getProperty("balsa.columns") != null;
+        try (Screen screen = isTerminal ? new Terminal(out) : Screen.plain(out)) {
+            Duration pause = FIRST_INTERVAL;
+            for (int shown = 0; (count == null || shown < count) && !screen.awaitEnd(pause); shown++) {
+                screen.show(table.lines(screen.width()));
+                pause = Duration.ofSeconds(seconds);
+            }
+        }
+    }
+
+    /** Asks for new figures, and formats them. */
+    private interface FreshTable {
+        List<String> lines(int width) throws InterruptedException;
     }
 
     /** A node and its last two reports. {@code call()} asks the node for a new report. */
@@ -103,12 +145,11 @@ final class TopCommand implements Callable<Integer> {
          * Creates a node without reports.
          *
          * @param nodeId id of the node, 0 if unknown
-         * @param clusterId required cluster id, 0 for any
          */
-        WatchedNode(final int nodeId, final String address, final long clusterId) {
+        WatchedNode(final int nodeId, final String address, final StatusProbe probe) {
             this.nodeId = nodeId;
             this.address = address;
-            probe = StatusProbe.of(address, clusterId);
+            this.probe = probe;
         }
 
         @Override

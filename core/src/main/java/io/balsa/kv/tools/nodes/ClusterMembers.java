@@ -3,8 +3,12 @@ package io.balsa.kv.tools.nodes;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
+import io.balsa.client.HostAdmin;
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.kv.tools.ClusterException;
@@ -33,6 +37,7 @@ public final class ClusterMembers {
 
     private final String addresses;
     private final long clusterId;
+    private final int groupId;
     private final UserOption user;
     private final PrintStream out;
 
@@ -44,6 +49,17 @@ public final class ClusterMembers {
      * @param user the user who requests the changes
      */
     public ClusterMembers(final String addresses, final long clusterId, final UserOption user, final PrintStream out) {
+        this(addresses, clusterId, ClientFrame.NO_GROUP, user, out);
+    }
+
+    /** Addresses one group of a cluster of hosts. */
+    public ClusterMembers(
+            final String addresses,
+            final long clusterId,
+            final int groupId,
+            final UserOption user,
+            final PrintStream out) {
+        this.groupId = groupId;
         this.addresses = addresses;
         this.clusterId = clusterId;
         this.user = user;
@@ -52,7 +68,26 @@ public final class ClusterMembers {
 
     /** Returns settings for a client of this cluster. */
     public ClientConfig.Builder clientConfig() {
-        return ClientConfig.builder().members(addresses).clusterId(clusterId);
+        final ClientConfig.Builder builder =
+                ClientConfig.builder().members(addresses).clusterId(clusterId);
+        return groupId < 0 ? builder : builder.group(groupId);
+    }
+
+    /** Returns a probe for the node, or for its replica of the group. */
+    public StatusProbe probe(final String address) {
+        final StatusProbe probe = StatusProbe.of(address, clusterId);
+        probe.group(groupId);
+        return probe;
+    }
+
+    private StatusReport statusOf(final String address) {
+        try (StatusProbe probe = probe(address)) {
+            return probe.ask(PROBE_TIMEOUT);
+        }
+    }
+
+    public HostSurvey surveyHosts() {
+        return HostAdmin.of(clientConfig().build()).survey();
     }
 
     /**
@@ -62,7 +97,7 @@ public final class ClusterMembers {
      */
     public ClusterSurvey surveyRunning() {
         final ClusterSurvey survey = survey();
-        if (survey.reports().isEmpty()) {
+        if (survey.reports().isEmpty() && !survey.isOfHosts()) {
             throw new ClusterException("no node answers: " + String.join(", ", survey.problems())
                     + "; check that the nodes are running, and that these are their client ports");
         }
@@ -171,7 +206,7 @@ public final class ClusterMembers {
                 .max()
                 .orElse(0);
         long toldNs = System.nanoTime();
-        StatusReport report = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
+        StatusReport report = statusOf(address);
         while (report.appliedIndex() < index) {
             if (System.nanoTime() - toldNs >= TELL_INTERVAL_NS) {
                 toldNs = System.nanoTime();
@@ -180,7 +215,7 @@ public final class ClusterMembers {
                         + (report.leaderId() == 0 ? "; it has no connection with the leader, see its log" : ""));
             }
             NodeProcess.pause();
-            report = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
+            report = statusOf(address);
         }
         return report;
     }
@@ -211,11 +246,25 @@ public final class ClusterMembers {
                 + addresses + ", nodes found="
                 + survey.reports().stream().map(StatusReport::nodeId).toList()
                 + (survey.problems().isEmpty() ? "" : ", problems=" + survey.problems())
-                + "; start the node, then give two client addresses: one of this node and one of another node");
+                + (groupId < 0
+                        ? "; start the node, then give two client addresses: one of this node and one of another node"
+                        : "; first run: cluster hosts join " + groupId + " --on " + nodeId));
     }
 
     /** Asks all nodes for their status. */
     public ClusterSurvey survey() {
-        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, PROBE_TIMEOUT);
+        return survey(PROBE_TIMEOUT);
+    }
+
+    /** @param timeout time limit for each node */
+    public ClusterSurvey survey(final Duration timeout) {
+        if (groupId < 0) {
+            return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, timeout);
+        }
+        final List<String> holders = HostAdmin.of(clientConfig().build()).survey(groupId).hosts().values().stream()
+                .filter(host -> !host.replicas().isEmpty())
+                .map(HostStatus::address)
+                .toList();
+        return ClusterSurvey.of(holders, clusterId, groupId, timeout);
     }
 }

@@ -3,6 +3,7 @@ package io.balsa.kv.tools.nodes;
 import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public final class ClusterSurvey {
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Duration timeout;
+    private final int groupId;
+    private boolean hasGroups;
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     /** The report of the node with the newest state. Its list of members is the most recent. */
@@ -53,7 +56,8 @@ public final class ClusterSurvey {
     /** The members for which the leader has no address. */
     private List<Integer> withoutAddress = List.of();
 
-    private ClusterSurvey(final Duration timeout) {
+    private ClusterSurvey(final Duration timeout, final int groupId) {
+        this.groupId = groupId;
         this.timeout = timeout;
     }
 
@@ -64,7 +68,13 @@ public final class ClusterSurvey {
      * @param timeout time limit for each node
      */
     public static ClusterSurvey of(final List<String> addresses, final long clusterId, final Duration timeout) {
-        final ClusterSurvey survey = new ClusterSurvey(timeout);
+        return of(addresses, clusterId, ClientFrame.NO_GROUP, timeout);
+    }
+
+    /** Asks the replicas of one group. */
+    static ClusterSurvey of(
+            final List<String> addresses, final long clusterId, final int groupId, final Duration timeout) {
+        final ClusterSurvey survey = new ClusterSurvey(timeout, groupId);
         addresses.stream().map(String::strip).distinct().forEach(address -> survey.ask(0, address, clusterId));
         final StatusReport newest = survey.newest;
         if (newest != null) {
@@ -93,6 +103,11 @@ public final class ClusterSurvey {
     /** Returns the nodes in the order of the given addresses. If the survey has found further members, returns all nodes sorted by id. */
     public List<Node> nodes() {
         return nodes;
+    }
+
+    /** Returns whether the nodes are hosts of many groups, and the survey has named none of these. */
+    public boolean isOfHosts() {
+        return hasGroups && groupId < 0;
     }
 
     /** Returns the reports of the nodes that answer. */
@@ -154,7 +169,9 @@ public final class ClusterSurvey {
     }
 
     private void ask(final int expectedId, final String address, final long clusterId) {
-        try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
+        final StatusProbe probe = StatusProbe.of(address, clusterId);
+        try (probe) {
+            probe.group(groupId);
             final StatusReport report = probe.ask(timeout);
             nodes.add(new Node(report.nodeId(), address, report));
             if (report.role() == NodeRole.LEADER) {
@@ -169,5 +186,6 @@ public final class ClusterSurvey {
             nodes.add(new Node(expectedId, address, null));
             problems.add(e.getMessage());
         }
+        hasGroups |= probe.hasGroups();
     }
 }

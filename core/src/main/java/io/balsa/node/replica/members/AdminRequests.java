@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes the requests to the core and completes
@@ -72,6 +73,23 @@ public final class AdminRequests {
         memberships.check(wanted);
         final CompletableFuture<Membership> done = new CompletableFuture<>();
         ask(new Request(() -> memberships.begin(wanted, done), done::completeExceptionally));
+        return done;
+    }
+
+    /**
+     * Starts a change that was planned for certain voters, and fails for any others. Two moves that overlap would otherwise change the number of
+     * voters. Only the consensus duty cycle may call this.
+     *
+     * @return null while another change is running
+     */
+    public @Nullable CompletableFuture<Membership> tryChange(
+            final int[] expectedVoters, final MembershipChange wanted) {
+        memberships.check(wanted);
+        if (memberships.isUnderWay()) {
+            return null;
+        }
+        final CompletableFuture<Membership> done = new CompletableFuture<>();
+        memberships.begin(wanted, expectedVoters, done);
         return done;
     }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
@@ -115,6 +116,14 @@ public final class MembershipRequests {
 
     /** Starts a change. The change may have to wait until a majority of the resulting voters has caught up with the leader's log. */
     public void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
+        begin(wanted, null, asked);
+    }
+
+    /** @param expectedVoters the change fails unless these are the voters, sorted, when its entry is appended; null for any voters */
+    void begin(
+            final MembershipChange wanted,
+            final int @Nullable [] expectedVoters,
+            final CompletableFuture<Membership> asked) {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
         if (tooOldId != 0) {
@@ -122,6 +131,7 @@ public final class MembershipRequests {
             return;
         }
         final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, isConnected);
+        admission.expect(expectedVoters);
         if (!proceed(admission)) {
             admissions.add(admission);
         }
@@ -215,6 +225,13 @@ public final class MembershipRequests {
         final int tooOldId = admission.newVoter(isTooOld);
         if (tooOldId != 0) {
             admission.done().completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
+            return true;
+        }
+        if (admission.isOutdated()) {
+            admission
+                    .done()
+                    .completeExceptionally(
+                            new IllegalStateException("the voters have changed meanwhile: " + raft.membership()));
             return true;
         }
         if (admission.isOverruled()) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A membership change that waits until its new voters have the whole log. An existing voter may also lack the log, for example after it has
@@ -41,6 +42,9 @@ final class VoterAdmission {
 
     /** Whether the log contains an entry of this change. If so, a temporary problem must not abort the change. */
     private boolean hasBegun;
+
+    /** The voters that the caller has seen; null if the change does not depend on them. */
+    private int @Nullable [] expectedVoters;
 
     private int admittedVoters;
     /**
@@ -77,6 +81,16 @@ final class VoterAdmission {
         this.isConnected = isConnected;
         term = raft.term();
         startIndex = raft.commitIndex();
+    }
+
+    void expect(final int @Nullable [] voters) {
+        expectedVoters = voters;
+    }
+
+    /** Returns whether the voters differ from those that the caller has seen. */
+    boolean isOutdated() {
+        return expectedVoters != null
+                && !Arrays.equals(expectedVoters, raft.membership().voters());
     }
 
     MembershipChange wanted() {

@@ -1,0 +1,173 @@
+package io.balsa.client;
+
+import io.balsa.client.hosts.BalancePlan;
+import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.HostCall;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Surveys, plans and runs a part of the plan, again and again, until nothing is left to do. Threading: one caller, and its own workers. */
+final class BalanceRun {
+    /** Most groups that are changed before the next survey. Until then, the replicas that have moved away keep their disk space. */
+    private static final int ROUND_GROUPS = 512;
+
+    /** A group with a problem counts as more steps than it can need. So it is progress if the problem ends. */
+    private static final int PROBLEM_STEPS = 200;
+
+    private static final int LEAST_FRUITLESS_ROUNDS = 3;
+    private static final int NAMED_PROBLEMS = 5;
+    private static final long TELL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final HostCalls calls;
+    private final int parallelGroups;
+    private final long patienceNs;
+    private final Consumer<String> progress;
+    private final AtomicInteger movedReplicas = new AtomicInteger();
+    private final AtomicInteger movedLeaders = new AtomicInteger();
+    private final AtomicInteger groupsLeft = new AtomicInteger();
+    private final Queue<String> problems = new ConcurrentLinkedQueue<>();
+    private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable RuntimeException fatal;
+    private long toldNs = System.nanoTime() - TELL_NS;
+
+    /** @param patienceNs time without progress after which the run fails */
+    BalanceRun(
+            final HostCalls calls, final int parallelGroups, final long patienceNs, final Consumer<String> progress) {
+        this.calls = calls;
+        this.parallelGroups = parallelGroups;
+        this.patienceNs = patienceNs;
+        this.progress = progress;
+    }
+
+    /** The parameters are those of {@link BalancePlan}. */
+    void run(final Set<Integer> leaving, final boolean spreads) {
+        int leastWork = Integer.MAX_VALUE;
+        int mostParts = 0;
+        int fruitlessRounds = 0;
+        long progressNs = 0;
+        while (true) {
+            final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
+            final BalancePlan plan = new BalancePlan(survey, leaving, spreads);
+            final List<List<BalanceStep>> groups = plan.steps();
+            final int work = groups.stream().mapToInt(List::size).sum()
+                    + PROBLEM_STEPS * plan.problems().size();
+            if (work == 0) {
+                progress.accept("done: " + moved());
+                return;
+            }
+            // Steps that succeed are no proof of progress, because something else may undo them. New groups and hosts
+            // bring new work.
+            final int parts = survey.groups().size() + survey.hosts().size();
+            if (work < leastWork || parts > mostParts) {
+                leastWork = work;
+                mostParts = Math.max(parts, mostParts);
+                fruitlessRounds = 0;
+                progressNs = System.nanoTime();
+            }
+            problems.addAll(plan.problems());
+            groupsLeft.set(groups.size() + plan.problems().size());
+            if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && System.nanoTime() - progressNs >= patienceNs) {
+                throw stuck();
+            }
+            tell();
+            problems.clear();
+            // Groups whose steps keep failing must not hold up the others.
+            runRound(
+                    survey,
+                    groups.stream()
+                            .sorted(Comparator.comparing(steps ->
+                                    failedGroups.contains(steps.get(0).call().groupId())))
+                            .limit(ROUND_GROUPS)
+                            .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
+            HostCalls.pause();
+        }
+    }
+
+    private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
+        final List<Thread> workers = Stream.generate(() -> new Thread(() -> work(survey, groups), "balsa-balance"))
+                .limit(Math.min(parallelGroups, groups.size()))
+                .toList();
+        try {
+            workers.forEach(Thread::start);
+            for (final Thread worker : workers) {
+                while (worker.isAlive()) {
+                    TimeUnit.NANOSECONDS.timedJoin(worker, TELL_NS);
+                    tell();
+                }
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            groups.clear();
+            workers.forEach(Thread::interrupt);
+            workers.forEach(BalsaClient::join);
+        }
+        if (fatal != null) {
+            throw fatal;
+        }
+    }
+
+    private void work(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
+        try {
+            for (List<BalanceStep> steps = groups.poll(); steps != null; steps = groups.poll()) {
+                if (steps.stream().allMatch(step -> tryStep(survey, step))) {
+                    groupsLeft.decrementAndGet();
+                } else if (problems.size() > Math.max(NAMED_PROBLEMS, parallelGroups)) {
+                    // The survey is probably outdated. If a host has died, each further step would wait for its
+                    // timeout.
+                    groups.clear();
+                }
+            }
+        } catch (final RuntimeException e) {
+            fatal = e;
+            groups.clear();
+        }
+    }
+
+    private boolean tryStep(final HostSurvey survey, final BalanceStep step) {
+        try {
+            calls.change(survey, step.hostId(), step.call());
+        } catch (final RequestRejectedException e) {
+            throw e;
+        } catch (final ClientException e) {
+            problems.add(step + ": " + e.getMessage());
+            failedGroups.add(step.call().groupId());
+            return false;
+        }
+        if (step.call().toId() != 0) {
+            (step.call().operation() == HostCall.Operation.LEAD ? movedLeaders : movedReplicas).incrementAndGet();
+        }
+        return true;
+    }
+
+    private void tell() {
+        if (System.nanoTime() - toldNs >= TELL_NS) {
+            toldNs = System.nanoTime();
+            progress.accept(moved() + ", groups left=" + groupsLeft
+                    + (problems.isEmpty() ? "" : "; waiting for " + problems.peek()));
+        }
+    }
+
+    private String moved() {
+        return "replicas moved=" + movedReplicas + ", leaders moved=" + movedLeaders;
+    }
+
+    private ClientException stuck() {
+        return new ClientException("no more progress: " + moved() + ", groups left=" + groupsLeft
+                + (problems.isEmpty()
+                        ? "; something undoes the moves, such as elections, the setting leader.preferred or another run"
+                        : ", problems="
+                                + problems.stream().limit(NAMED_PROBLEMS).toList()
+                                + "; solve them, and run this again"));
+    }
+}

@@ -1,0 +1,214 @@
+package io.balsa.client;
+
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostCall.Operation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Administers a cluster of {@code RaftHost}s over the network: lists, creates and removes groups, and spreads them over the hosts.
+ *
+ * <p>A host accepts changes only from the users in its setting {@code admin.users}. Other callers get a {@link RequestRejectedException}. All
+ * other failures are {@link ClientException}s. Every method is safe to repeat, also after an interruption.
+ *
+ * <p>Threading: immutable; the calls block. Each call opens and closes its own connections.
+ */
+public final class HostAdmin {
+    private static final int DEFAULT_PARALLEL_GROUPS = 4;
+    private static final int MAX_PARALLEL_GROUPS = 64;
+    private static final int MAX_GROUPS = 100_000;
+
+    private final ClientConfig config;
+    private final int parallelGroups;
+
+    private HostAdmin(final ClientConfig config, final int parallelGroups) {
+        this.config = config;
+        this.parallelGroups = parallelGroups;
+    }
+
+    /** Creates an instance for the hosts in the settings, and all hosts that these know. */
+    public static HostAdmin of(final ClientConfig config) {
+        return new HostAdmin(config, DEFAULT_PARALLEL_GROUPS);
+    }
+
+    /** Returns an instance that moves this many groups at a time, 1 to 64. Default: 4. */
+    public HostAdmin withParallelMoves(final int groups) {
+        if (groups < 1 || groups > MAX_PARALLEL_GROUPS) {
+            throw new IllegalArgumentException(
+                    "bad number of parallel moves: moves=" + groups + "; use 1 to " + MAX_PARALLEL_GROUPS);
+        }
+        return new HostAdmin(config, groups);
+    }
+
+    /** Asks all hosts for their replicas. Fails only if no host answers. */
+    public HostSurvey survey() {
+        try (HostCalls calls = new HostCalls(config)) {
+            return calls.survey(0, Integer.MAX_VALUE);
+        }
+    }
+
+    /**
+     * Asks all hosts for their replica of one group.
+     *
+     * @throws UnknownGroupException if none of the hosts that answer has one
+     */
+    public HostSurvey survey(final int groupId) {
+        try (HostCalls calls = new HostCalls(config)) {
+            final HostSurvey survey = calls.survey(groupId, lastId(groupId, 1));
+            if (survey.groups().isEmpty()) {
+                throw new UnknownGroupException("no host has the group: groupId=" + groupId + ", hosts that answer="
+                        + survey.hosts().keySet() + "; check the id, or create the group");
+            }
+            return survey;
+        }
+    }
+
+    /**
+     * Creates groups with consecutive ids, and waits until they are durable on all their hosts. Groups that already exist with the same first
+     * members stay as they are.
+     *
+     * @param hostIds the voters of each group
+     */
+    public void create(final int firstGroupId, final int count, final int... hostIds) {
+        final List<Integer> members =
+                Arrays.stream(hostIds).distinct().sorted().boxed().toList();
+        if (members.isEmpty() || members.size() != hostIds.length) {
+            throw new IllegalArgumentException("bad hosts of a group: hosts=" + Arrays.toString(hostIds)
+                    + "; name at least one, and each only once");
+        }
+        try (HostCalls calls = new HostCalls(config)) {
+            final HostSurvey survey = calls.survey(firstGroupId, lastId(firstGroupId, count));
+            members.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            for (final List<ReplicaReport> replicas : survey.groups().values()) {
+                final ReplicaReport known = replicas.get(0);
+                if (!known.firstMembers().equals(members)) {
+                    throw new ClientException("the id belongs to a group that was created on other hosts: groupId="
+                            + known.groupId() + ", hosts=" + known.firstMembers() + "; choose another id");
+                }
+            }
+            for (final int hostId : members) {
+                for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
+                    final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
+                            .filter(id -> needed(survey.groups().get(id), hostId) == operation);
+                    changeAll(calls, survey, hostId, operation, ids, members);
+                }
+            }
+        }
+    }
+
+    /** A host that lacks a group with committed entries must join it, because the host may have lost its disk. */
+    private static @Nullable Operation needed(final @Nullable List<ReplicaReport> replicas, final int hostId) {
+        if (replicas == null) {
+            return Operation.CREATE;
+        }
+        if (!replicas.get(0).hasMember(hostId) || replicas.stream().anyMatch(replica -> replica.hostId() == hostId)) {
+            return null;
+        }
+        return replicas.stream().anyMatch(replica -> replica.logOrigin() != 0 || replica.commitIndex() > 0)
+                ? Operation.JOIN
+                : Operation.CREATE;
+    }
+
+    /** Starts an empty replica of an existing group on a host. Then make the host a member with {@link ClusterChange}. */
+    public void join(final int groupId, final int hostId) {
+        final HostSurvey survey = survey(groupId);
+        final List<ReplicaReport> replicas =
+                Objects.requireNonNull(survey.groups().get(groupId));
+        try (HostCalls calls = new HostCalls(config)) {
+            calls.change(
+                    survey,
+                    hostId,
+                    HostCall.of(Operation.JOIN, groupId, 1, replicas.get(0).firstMembers()));
+        }
+    }
+
+    /**
+     * Deletes the replicas of groups with consecutive ids, and their data. This does not change the members of a group.
+     *
+     * @param hostIds the hosts that delete their replicas; none for all hosts. All members must answer then
+     * @return number of deleted replicas
+     */
+    public int remove(final int firstGroupId, final int count, final int... hostIds) {
+        try (HostCalls calls = new HostCalls(config)) {
+            final HostSurvey survey = calls.survey(firstGroupId, lastId(firstGroupId, count));
+            final Set<Integer> chosen =
+                    new TreeSet<>(Arrays.stream(hostIds).boxed().toList());
+            if (chosen.isEmpty()) {
+                chosen.addAll(survey.hosts().keySet());
+                survey.groups()
+                        .values()
+                        .forEach(replicas -> chosen.addAll(replicas.get(0).voters()));
+            }
+            chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            int removed = 0;
+            for (final HostStatus host : survey.hosts().values()) {
+                if (chosen.contains(host.hostId())) {
+                    changeAll(
+                            calls,
+                            survey,
+                            host.hostId(),
+                            Operation.REMOVE,
+                            host.replicas().stream().mapToInt(ReplicaReport::groupId),
+                            List.of());
+                    removed += host.replicas().size();
+                }
+            }
+            return removed;
+        }
+    }
+
+    /** Sends one call for each run of consecutive ids, so that their groups share a sync. */
+    private static void changeAll(
+            final HostCalls calls,
+            final HostSurvey survey,
+            final int hostId,
+            final Operation operation,
+            final IntStream groupIds,
+            final List<Integer> members) {
+        final int[] ids = groupIds.toArray();
+        int start = 0;
+        for (int end = 1; end <= ids.length; end++) {
+            if (end == ids.length || ids[end] != ids[end - 1] + 1 || end - start == HostCall.MAX_COUNT) {
+                calls.change(survey, hostId, HostCall.of(operation, ids[start], end - start, members));
+                start = end;
+            }
+        }
+    }
+
+    private static int lastId(final int firstGroupId, final int count) {
+        if (count < 1 || count > MAX_GROUPS || ClientConfig.checkedGroupId(firstGroupId) + count - 1 < 0) {
+            throw new IllegalArgumentException("bad range of groups: first=" + firstGroupId + ", count=" + count
+                    + "; use a count from 1 to " + MAX_GROUPS);
+        }
+        return firstGroupId + count - 1;
+    }
+
+    /**
+     * Spreads the voters of each group over the zones, and voters and leaders evenly over the hosts. The groups keep serving, and each keeps its
+     * number of voters. Fails if work is left, but there was no progress for the request timeout.
+     *
+     * @param progress gets a line of text about once a second, on the calling thread
+     * @param emptyHostIds hosts that must end up without replicas, such as a drained host that still runs
+     */
+    public void balance(final Consumer<String> progress, final int... emptyHostIds) {
+        run(progress, true, emptyHostIds);
+    }
+
+    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down. */
+    public void drain(final int hostId, final Consumer<String> progress) {
+        run(progress, false, hostId);
+    }
+
+    private void run(final Consumer<String> progress, final boolean spreads, final int... leaving) {
+        try (HostCalls calls = new HostCalls(config)) {
+            new BalanceRun(calls, parallelGroups, config.requestTimeoutNs(), progress)
+                    .run(Set.copyOf(Arrays.stream(leaving).boxed().toList()), spreads);
+        }
+    }
+}

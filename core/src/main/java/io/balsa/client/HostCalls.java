@@ -1,0 +1,165 @@
+package io.balsa.client;
+
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.client.hosts.HostPage;
+import io.balsa.codec.ClientFrame;
+import io.balsa.link.MemberAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+
+/** Sends calls to hosts, and keeps the connections for later calls. Threading: any thread; the calls block. */
+final class HostCalls implements AutoCloseable {
+    private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(3);
+    private static final long PAUSE_MS = 100;
+
+    private final ClientConfig config;
+    private final Duration timeout;
+    private final Map<String, Queue<StatusProbe>> idle = new ConcurrentHashMap<>();
+
+    /** Without a configured id, the first host decides. Hosts of two clusters must never end up in one plan. */
+    private volatile long clusterId;
+
+    HostCalls(final ClientConfig config) {
+        this.config = config;
+        clusterId = config.clusterId();
+        timeout = Duration.ofNanos(config.requestTimeoutNs());
+    }
+
+    /** Asks the configured hosts, and the hosts that they know, for their replicas in a range of groups. */
+    HostSurvey survey(final int firstId, final int lastId) {
+        final Map<Integer, HostStatus> reports = new TreeMap<>();
+        final List<String> silent = new ArrayList<>();
+        final Map<String, Integer> expectedIds = new HashMap<>();
+        config.members().forEach(member -> expectedIds.put(member.toString(), 0));
+        final Queue<String> addresses = new ArrayDeque<>(
+                config.members().stream().map(MemberAddress::toString).toList());
+        while (!addresses.isEmpty()) {
+            final String address = addresses.remove();
+            if (reports.containsKey(expectedIds.getOrDefault(address, 0))) {
+                continue;
+            }
+            // A new connection, because its welcome lists the hosts of this moment.
+            try (StatusProbe probe = open(address)) {
+                final HostStatus report = list(probe, address, firstId, lastId);
+                reports.put(report.hostId(), report);
+                clusterId = probe.foundClusterId();
+                probe.otherMembers().forEach((id, other) -> {
+                    if (expectedIds.putIfAbsent(other, id) == null) {
+                        addresses.add(other);
+                    }
+                });
+            } catch (final ClientException e) {
+                checkInterrupt();
+                silent.add(String.valueOf(e.getMessage()));
+            }
+        }
+        if (reports.isEmpty()) {
+            throw new ClientException("no host answers: " + String.join(", ", silent)
+                    + "; check that these are the client ports of running hosts");
+        }
+        return new HostSurvey(reports.values(), silent);
+    }
+
+    private HostStatus list(final StatusProbe probe, final String address, final int firstId, final int lastId) {
+        final List<ReplicaReport> replicas = new ArrayList<>();
+        long nextId = firstId;
+        HostStatus page;
+        do {
+            final HostCall call = HostCall.of(
+                    HostCall.Operation.LIST,
+                    (int) nextId,
+                    (int) Math.min(HostCall.MAX_COUNT, lastId - nextId + 1),
+                    List.of());
+            final boolean isShort = nextId == firstId && FIRST_ANSWER_TIMEOUT.compareTo(timeout) < 0;
+            page = HostPage.decode(
+                    address, bodyOf(address, probe.askHost(call, isShort ? FIRST_ANSWER_TIMEOUT : timeout)));
+            replicas.addAll(page.replicas());
+            nextId = page.replicas().isEmpty()
+                    ? Long.MAX_VALUE
+                    : replicas.get(replicas.size() - 1).groupId() + 1L;
+        } while (nextId <= lastId);
+        replicas.removeIf(replica -> replica.groupId() > lastId);
+        return new HostStatus(
+                page.hostId(), address, page.zone(), page.uptimeMs(), page.cpuNs(), List.copyOf(replicas));
+    }
+
+    /**
+     * Sends a change and waits for its end. That may take longer than the timeout, as long as the host reports that a change is running. The
+     * host ends a change that makes no progress.
+     */
+    void change(final HostSurvey survey, final int hostId, final HostCall call) {
+        final String address = addressOf(survey, hostId);
+        final Queue<StatusProbe> probes = idle.computeIfAbsent(address, any -> new ConcurrentLinkedQueue<>());
+        final StatusProbe probe = Objects.requireNonNullElseGet(probes.poll(), () -> open(address));
+        try {
+            Answer answer;
+            try {
+                answer = probe.askHost(call, timeout);
+            } catch (final ClientException e) {
+                // Tolerate only one timeout. A repeated call restarts a change that has failed, so this could go on
+                // forever.
+                checkInterrupt();
+                answer = probe.askHost(call, timeout);
+            }
+            while (answer.status() == ResponseStatus.CHANGE_DELAYED) {
+                pause();
+                answer = probe.askHost(call, timeout);
+            }
+            bodyOf(address, answer);
+        } finally {
+            probes.add(probe);
+        }
+    }
+
+    static String addressOf(final HostSurvey survey, final int hostId) {
+        final HostStatus host = survey.hosts().get(hostId);
+        if (host == null) {
+            throw new ClientException("the host does not answer: host=" + hostId + ", hosts found="
+                    + survey.hosts().keySet() + "; start it, and give its client address, too");
+        }
+        return host.address();
+    }
+
+    private static byte[] bodyOf(final String address, final Answer answer) {
+        return switch (answer.status()) {
+            case OK -> answer.body();
+            case CHANGE_REFUSED -> throw new RequestRejectedException("rejected by " + address + ": " + answer.text());
+            default -> throw new ClientException("failed at " + address + ": " + answer.text());
+        };
+    }
+
+    private StatusProbe open(final String address) {
+        final StatusProbe probe = StatusProbe.of(address, clusterId, config.sockets());
+        probe.group(ClientFrame.HOST);
+        return probe;
+    }
+
+    static void pause() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+        checkInterrupt();
+    }
+
+    static void checkInterrupt() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ClientException("interrupted; the hosts complete the changes that they have begun");
+        }
+    }
+
+    @Override
+    public void close() {
+        idle.values().forEach(CloseHelper::closeAll);
+    }
+}

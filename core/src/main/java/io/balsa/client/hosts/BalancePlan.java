@@ -1,0 +1,246 @@
+package io.balsa.client.hosts;
+
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
+import org.agrona.collections.Int2IntCounterMap;
+
+/**
+ * Decides where replicas and leaders belong. The plan depends only on a survey, so an interrupted run needs no record of its own.
+ *
+ * <p>The aims, most important first: no member on a host that leaves; the voters of a group in different zones; equal numbers of voters per
+ * host; equal numbers of leaders per host. Each change improves one aim and harms no earlier one, so the search ends. The number of voters of a
+ * group never changes.
+ */
+public final class BalancePlan {
+    private final HostSurvey survey;
+    private final Set<Integer> leaving;
+    private final int[] staying;
+    private final Int2IntCounterMap zones = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap voterCounts = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap leaderCounts = new Int2IntCounterMap(0);
+    private final List<Placement> groups = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    /**
+     * Makes a plan.
+     *
+     * @param leaving the hosts to empty
+     * @param spreads false to change only the groups on those hosts
+     */
+    public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
+        this.survey = survey;
+        this.leaving = leaving;
+        staying = survey.hosts().keySet().stream()
+                .filter(id -> !leaving.contains(id))
+                .mapToInt(id -> id)
+                .toArray();
+        survey.hosts().values().forEach(host -> zones.addAndGet(host.hostId(), host.zone()));
+        survey.groups().values().forEach(replicas -> add(replicas, spreads));
+        // A learner may be left from a move that failed. Its group goes first, so that the move is likely to be
+        // completed.
+        groups.sort(Comparator.comparing(group -> group.now.learners().isEmpty()));
+        groups.forEach(this::evacuate);
+        if (spreads) {
+            improve(voterCounts, this::improveVoters);
+        }
+        groups.stream()
+                .filter(group -> !group.voters.contains(group.leaderId) || leaving.contains(group.leaderId))
+                .forEach(group -> lead(group, idlest(group.voters)));
+        if (spreads) {
+            improve(leaderCounts, this::improveLeader);
+        }
+    }
+
+    /** Returns the steps of each group that needs any, in order. A replica that has moved away is deleted by the next plan. */
+    public List<List<BalanceStep>> steps() {
+        return groups.stream()
+                .map(this::stepsOf)
+                .filter(steps -> !steps.isEmpty())
+                .toList();
+    }
+
+    /** Returns a message for each group that cannot be moved now. */
+    public List<String> problems() {
+        return problems;
+    }
+
+    private void add(final List<ReplicaReport> replicas, final boolean spreads) {
+        final ReplicaReport first = replicas.get(0);
+        first.voters().forEach(voterCounts::incrementAndGet);
+        leaderCounts.incrementAndGet(first.leaderId());
+        if (spreads || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, replicas))) {
+            final String problem = survey.problemOf(first.groupId(), leaving);
+            if (problem.isEmpty()) {
+                groups.add(new Placement(replicas));
+            } else {
+                problems.add("group " + first.groupId() + ": " + problem);
+            }
+        }
+    }
+
+    private static boolean isOn(final int hostId, final List<ReplicaReport> replicas) {
+        return replicas.stream().anyMatch(replica -> replica.hostId() == hostId);
+    }
+
+    private void evacuate(final Placement group) {
+        for (final int fromId : group.now.voters()) {
+            if (leaving.contains(fromId) && !moveVoter(group, fromId, toId -> true)) {
+                problems.add("group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
+                        + "; add a host");
+            }
+        }
+    }
+
+    /** First takes only from hosts above the average. Otherwise a host could give away what it must later get back. */
+    private void improve(final Int2IntCounterMap counts, final BiPredicate<Placement, Integer> change) {
+        final int average = (int)
+                Math.ceil(Arrays.stream(staying).map(counts::get).average().orElse(0));
+        for (final int keptCount : new int[] {average, 0}) {
+            boolean hasChanged = true;
+            while (hasChanged) {
+                hasChanged = false;
+                for (final Placement group : groups) {
+                    hasChanged |= change.test(group, keptCount);
+                }
+            }
+        }
+    }
+
+    private boolean improveVoters(final Placement group, final int keptCount) {
+        group.voters.sort(Comparator.comparingInt(id -> -voterCounts.get(id)));
+        for (final int fromId : List.copyOf(group.voters)) {
+            final int neighbours = neighbours(group, fromId, fromId);
+            final int count = voterCounts.get(fromId);
+            if (moveVoter(group, fromId, toId -> {
+                final int gain = neighbours - neighbours(group, fromId, toId);
+                return gain > 0 || (gain == 0 && count > keptCount && count > voterCounts.get(toId) + 1);
+            })) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Moves a voter to the best of the acceptable hosts. Returns false if there is none. */
+    private boolean moveVoter(final Placement group, final int fromId, final IntPredicate isAcceptable) {
+        final Optional<Integer> best = Arrays.stream(staying)
+                .filter(id -> isAcceptable.test(id) && !group.voters.contains(id))
+                .boxed()
+                .min(Comparator.<Integer>comparingInt(id -> neighbours(group, fromId, id))
+                        .thenComparing(id -> !group.now.hasMember(id))
+                        .thenComparingInt(voterCounts::get));
+        best.ifPresent(toId -> {
+            group.voters.set(group.voters.indexOf(fromId), toId);
+            voterCounts.decrementAndGet(fromId);
+            voterCounts.incrementAndGet(toId);
+        });
+        return best.isPresent();
+    }
+
+    /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host. */
+    private int neighbours(final Placement group, final int exceptId, final int hostId) {
+        final int zone = zones.get(hostId);
+        int count = 0;
+        for (final int id : group.voters) {
+            count += zone != 0 && id != exceptId && zones.get(id) == zone && !leaving.contains(id) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean improveLeader(final Placement group, final int keptCount) {
+        final int toId = idlest(group.voters);
+        final boolean isBetter = leaderCounts.get(group.leaderId) > Math.max(keptCount, leaderCounts.get(toId) + 1)
+                && !leaving.contains(toId);
+        if (isBetter) {
+            lead(group, toId);
+        }
+        return isBetter;
+    }
+
+    private int idlest(final Collection<Integer> hostIds) {
+        return Collections.min(
+                hostIds,
+                Comparator.<Integer, Boolean>comparing(leaving::contains).thenComparingInt(leaderCounts::get));
+    }
+
+    private void lead(final Placement group, final int toId) {
+        if (!leaving.contains(toId)) {
+            leaderCounts.decrementAndGet(group.leaderId);
+            leaderCounts.incrementAndGet(toId);
+            group.leaderId = toId;
+        }
+    }
+
+    private List<BalanceStep> stepsOf(final Placement group) {
+        final int groupId = group.now.groupId();
+        final List<BalanceStep> steps = new ArrayList<>();
+        final Set<Integer> voters = new TreeSet<>(group.now.voters());
+        final Iterator<Integer> targets = group.voters.stream()
+                .filter(id -> !voters.contains(id))
+                .toList()
+                .iterator();
+        int leaderId = group.now.hostId();
+        for (final int id : group.now.learners()) {
+            if (leaving.contains(id)
+                    || (survey.hosts().containsKey(id) && !isOn(id, group.replicas) && !group.voters.contains(id))) {
+                steps.add(BalanceStep.replace(groupId, leaderId, voters, id, 0));
+            }
+        }
+        // Dead voters go first, because the group needs the others. The leader goes last, because it then has a
+        // successor that stays.
+        final Comparator<Integer> order = Comparator.<Integer, Boolean>comparing(id -> isOn(id, group.replicas))
+                .thenComparing(id -> id == group.now.hostId());
+        for (final int fromId : voters.stream()
+                .filter(id -> !group.voters.contains(id))
+                .sorted(order)
+                .toList()) {
+            final int toId = targets.next();
+            final List<Integer> successors =
+                    group.voters.stream().filter(voters::contains).toList();
+            if (fromId == leaderId && !successors.isEmpty()) {
+                leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(successors);
+                steps.add(BalanceStep.lead(groupId, fromId, leaderId));
+            }
+            steps.add(
+                    new BalanceStep(toId, HostCall.of(HostCall.Operation.JOIN, groupId, 1, group.now.firstMembers())));
+            steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
+            voters.remove(fromId);
+            voters.add(toId);
+        }
+        if (leaderId != group.leaderId && voters.contains(leaderId)) {
+            steps.add(BalanceStep.lead(groupId, leaderId, group.leaderId));
+        }
+        group.replicas.stream()
+                .map(ReplicaReport::hostId)
+                .filter(id -> !group.now.hasMember(id) && !voters.contains(id))
+                .forEach(id -> steps.add(BalanceStep.discard(id, group.now)));
+        return steps;
+    }
+
+    /** A group as its leader reports it, and its planned voters and leader. */
+    private static final class Placement {
+        private final List<ReplicaReport> replicas;
+        private final ReplicaReport now;
+        private final List<Integer> voters;
+        private int leaderId;
+
+        Placement(final List<ReplicaReport> replicas) {
+            this.replicas = replicas;
+            now = replicas.get(0);
+            voters = new ArrayList<>(now.voters());
+            leaderId = now.hostId();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.balsa.client.hosts;
+
+import io.balsa.client.ReplicaReport;
+import java.util.Collection;
+import java.util.List;
+
+/** One call of a plan, and the host that gets it. */
+public record BalanceStep(int hostId, HostCall call) {
+    static BalanceStep lead(final int groupId, final int leaderId, final int toId) {
+        return new BalanceStep(
+                leaderId, new HostCall(HostCall.Operation.LEAD, groupId, 1, leaderId, toId, 0, List.of()));
+    }
+
+    static BalanceStep replace(
+            final int groupId, final int leaderId, final Collection<Integer> voters, final int fromId, final int toId) {
+        return new BalanceStep(
+                leaderId, new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)));
+    }
+
+    static BalanceStep discard(final int hostId, final ReplicaReport leader) {
+        return new BalanceStep(
+                hostId,
+                new HostCall(HostCall.Operation.DISCARD, leader.groupId(), 1, 0, 0, leader.appliedIndex(), List.of()));
+    }
+
+    @Override
+    public String toString() {
+        final String move = " from host " + call.fromId() + " to host " + call.toId();
+        return "group " + call.groupId() + ": "
+                + switch (call.operation()) {
+                    case JOIN -> "start an empty replica on host " + hostId;
+                    case DISCARD -> "delete the unused replica on host " + hostId;
+                    case LEAD -> "move the leader" + move;
+                    case REPLACE ->
+                        call.toId() == 0 ? "remove the learner on host " + call.fromId() : "move the voter" + move;
+                    case LIST, CREATE, REMOVE -> call.operation() + " on host " + hostId;
+                };
+    }
+}

@@ -1,0 +1,112 @@
+package io.balsa.gateway;
+
+import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.HostDesk;
+import io.balsa.codec.ClientFrame;
+import io.balsa.codec.sbe.client.HostRequestDecoder;
+import io.balsa.codec.sbe.client.MessageHeaderDecoder;
+import io.balsa.gateway.RequestDispatcher.Verdict;
+import java.util.HashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the requests for the host itself to its {@link HostDesk}, and sends the answers. Threading: the gateway's thread. */
+final class HostRequests {
+    private static final int MOST_ANSWER_BYTES = 64 << 10;
+
+    /** Limits the work, because the same thread also replicates the log. Further requests wait for the next cycle. */
+    private static final int MOST_PER_CYCLE = 4;
+
+    private final Queue<Runnable> finished = new ConcurrentLinkedQueue<>();
+    private final Set<GatewayChannel> waiting = new HashSet<>();
+    private final ConnectionTable connections;
+    private final ReplyWriter writer;
+    private final Runnable wakeUp;
+    private final int maxBytes;
+    private @Nullable HostDesk desk;
+    private int started;
+
+    HostRequests(
+            final GatewayConfig config,
+            final ConnectionTable connections,
+            final ReplyWriter writer,
+            final Runnable wakeUp) {
+        this.connections = connections;
+        this.writer = writer;
+        this.wakeUp = wakeUp;
+        maxBytes = Math.min(MOST_ANSWER_BYTES, Math.max(ClientFrame.MAX_TEXT_LENGTH, config.maxResponseBytes()));
+    }
+
+    void use(final HostDesk hostDesk) {
+        desk = hostDesk;
+    }
+
+    boolean hasGroups() {
+        return desk != null;
+    }
+
+    /** See {@link HostDesk#whyNotServed}. */
+    @Nullable
+    String whyNotServed(final int groupId) {
+        return desk == null ? null : desk.whyNotServed(groupId);
+    }
+
+    Verdict onFrame(
+            final GatewayChannel channel,
+            final MessageHeaderDecoder header,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (started == MOST_PER_CYCLE) {
+            wakeUp.run();
+            return Verdict.BLOCKED;
+        }
+        if (header.blockLength() < HostRequestDecoder.BLOCK_LENGTH || !waiting.add(channel)) {
+            return Verdict.BAD;
+        }
+        started++;
+        final HostRequestDecoder request = new HostRequestDecoder()
+                .wrap(buffer, offset + ClientFrame.HEAD_LENGTH, header.blockLength(), header.version());
+        final long correlationId = request.correlationId();
+        final byte[] call = new byte[offset + length - request.limit()];
+        buffer.getBytes(request.limit(), call);
+        final CompletableFuture<HostDesk.Answer> result = desk == null
+                ? CompletableFuture.completedFuture(HostDesk.Answer.of(
+                        ResponseStatus.QUERY_FAILED, "this node is a RaftNode, not a host of many groups"))
+                : desk.answer(channel.connection().user(), call, maxBytes);
+        final CompletableFuture<Void> unused = result.thenAccept(answer -> {
+            finished.add(() -> send(channel, correlationId, answer));
+            wakeUp.run();
+        });
+        return Verdict.TAKEN;
+    }
+
+    /** Sends the answers that are ready. Returns their number. */
+    int beginCycle() {
+        started = 0;
+        int count = 0;
+        for (Runnable send = finished.poll(); send != null; send = finished.poll()) {
+            send.run();
+            count++;
+        }
+        return count;
+    }
+
+    private void send(final GatewayChannel channel, final long correlationId, final HostDesk.Answer answer) {
+        waiting.remove(channel);
+        if (connections.isOpen(channel.id())) {
+            writer.reply(
+                    channel,
+                    correlationId,
+                    answer.status().code(),
+                    new UnsafeBuffer(answer.body()),
+                    0,
+                    Math.min(maxBytes, answer.body().length));
+        }
+    }
+}

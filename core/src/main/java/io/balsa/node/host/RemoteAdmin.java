@@ -1,0 +1,190 @@
+package io.balsa.node.host;
+
+import io.balsa.client.HostStatus;
+import io.balsa.client.ReplicaReport;
+import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostDesk;
+import io.balsa.client.hosts.HostPage;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.status.PublishedStatus;
+import io.balsa.node.status.PublishedStatus.Figure;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the calls of {@link io.balsa.client.HostAdmin}. Every client may list the replicas. Only the users in {@code admin.users} may change
+ * them.
+ *
+ * <p>Threading: the first loop. A change runs on the loop of its group.
+ */
+final class RemoteAdmin implements HostDesk {
+    private static final Answer DONE = Answer.of(ResponseStatus.OK, "");
+    private static final Answer BUSY =
+            Answer.of(ResponseStatus.CHANGE_DELAYED, "another change of the group is running");
+
+    private final NodeConfig config;
+    private final Groups groups;
+    private final NodeStatus process;
+
+    /** @param process provides the figures that belong to no group */
+    RemoteAdmin(final NodeConfig config, final Groups groups, final NodeStatus process) {
+        this.config = config;
+        this.groups = groups;
+        this.process = process;
+    }
+
+    @Override
+    public @Nullable String whyNotServed(final int groupId) {
+        final HostedGroup group = groups.find(groupId);
+        return group == null ? null : problemOf(group);
+    }
+
+    /** Every client may read this text. So it omits the message of the exception, which may contain the data of a service. */
+    private static String problemOf(final HostedGroup group) {
+        final Throwable failure = group.failure();
+        return failure == null
+                ? "starting or stopping"
+                : "stopped by " + failure.getClass().getSimpleName() + ", see the host's log";
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(final String user, final byte[] call, final int maxBytes) {
+        return CompletableFuture.completedFuture(call)
+                .thenCompose(bytes -> begin(user, HostCall.decode(bytes), maxBytes))
+                .exceptionally(error -> Answer.of(
+                        ResponseStatus.QUERY_FAILED,
+                        String.valueOf(GroupOperations.causeOf(error).getMessage())));
+    }
+
+    private CompletableFuture<Answer> begin(final String user, final HostCall call, final int maxBytes) {
+        if (call.operation() != HostCall.Operation.LIST
+                && !config.adminUsers().contains(user)
+                && !config.adminUsers().contains("*")) {
+            return CompletableFuture.completedFuture(Answer.of(
+                    ResponseStatus.CHANGE_REFUSED,
+                    "this client may not change the groups of the host: user=" + (user.isEmpty() ? "none" : user)
+                            + ", nodeId=" + config.nodeId()
+                            + "; use a certificate whose name is in the host's setting admin.users"));
+        }
+        final int[] memberIds = call.memberIds().stream().mapToInt(id -> id).toArray();
+        return switch (call.operation()) {
+            case LIST -> CompletableFuture.completedFuture(list(call, maxBytes));
+            case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
+            case JOIN -> forEach(call, groupId -> groups.join(groupId, memberIds));
+            case REMOVE -> forEach(call, groups::remove);
+            case DISCARD -> forEach(call, groupId -> groups.remove(groupId, group -> checkUnused(group, call)));
+            case LEAD -> onReplica(call, parts -> lead(parts, call.toId()));
+            case REPLACE -> onReplica(call, parts -> replace(parts, call, memberIds));
+        };
+    }
+
+    private Answer list(final HostCall call, final int maxBytes) {
+        final List<ReplicaReport> replicas = groups.from(call.groupId())
+                .limit(call.count())
+                .map(this::report)
+                .toList();
+        final HostStatus host = new HostStatus(
+                config.nodeId(), "", config.getInt(NodeSetting.ZONE), process.uptimeMs(), process.cpuNs(), replicas);
+        return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes));
+    }
+
+    private ReplicaReport report(final HostedGroup group) {
+        final PublishedStatus status = group.published;
+        // Read the index before the members. A newer index with older members could make DISCARD delete a new voter.
+        final long appliedIndex = status.get(Figure.APPLIED_INDEX);
+        final Membership members = status.membership();
+        return new ReplicaReport(
+                group.id,
+                config.nodeId(),
+                (int) status.get(Figure.LEADER_ID),
+                status.get(Figure.TERM),
+                status.get(Figure.COMMIT_INDEX),
+                appliedIndex,
+                status.get(Figure.LOG_ORIGIN),
+                IntStream.of(members.members()).filter(members::isVoter).boxed().toList(),
+                IntStream.of(members.learners()).boxed().toList(),
+                members.isJoint(),
+                IntStream.of(group.firstMembers().voters()).boxed().toList(),
+                group.isRunning() ? "" : problemOf(group));
+    }
+
+    private static CompletableFuture<Answer> forEach(
+            final HostCall call, final IntFunction<CompletableFuture<Void>> change) {
+        return CompletableFuture.allOf(IntStream.range(0, call.count())
+                        .mapToObj(i -> change.apply(call.groupId() + i))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(none -> DONE);
+    }
+
+    /**
+     * Checks that a replica has not become a voter since the caller's survey. For that, it must have stored a later entry. Also waits for the
+     * entries that the replica can still apply, because one of them may split off a group that counts on this host.
+     */
+    private static void checkUnused(final HostedGroup group, final HostCall call) {
+        final Replica replica = group.replica();
+        if (replica == null) {
+            throw new IllegalStateException("the replica could not start, so it is kept; remove it explicitly");
+        }
+        final Raft raft = replica.parts().raft();
+        if (raft.lastIndex() > call.index()
+                || (group.isRunning() && group.published.get(Figure.APPLIED_INDEX) < raft.commitIndex())) {
+            throw new IllegalStateException("the replica may be in use: lastIndex=" + raft.lastIndex()
+                    + ", no member at index=" + call.index() + "; if it stays no member, remove it explicitly");
+        }
+    }
+
+    private CompletableFuture<Answer> onReplica(
+            final HostCall call, final Function<ReplicaParts, CompletableFuture<Answer>> change) {
+        final HostedGroup group = groups.find(call.groupId());
+        if (group == null) {
+            throw new IllegalStateException("the host has no replica of the group: groupId=" + call.groupId());
+        }
+        return CompletableFuture.completedFuture(group)
+                .thenComposeAsync(
+                        found -> {
+                            if (!found.isRunning()) {
+                                throw new IllegalStateException("the replica does not run: " + problemOf(found));
+                            }
+                            final ReplicaParts parts =
+                                    Objects.requireNonNull(found.replica()).parts();
+                            parts.schedule().markReady();
+                            return change.apply(parts);
+                        },
+                        group.loop);
+    }
+
+    private static CompletableFuture<Answer> lead(final ReplicaParts parts, final int toId) {
+        return parts.raft().leaderId() == toId
+                ? CompletableFuture.completedFuture(DONE)
+                : parts.adminRequests().transferLeadership(toId).thenApply(none -> DONE);
+    }
+
+    private static CompletableFuture<Answer> replace(
+            final ReplicaParts parts, final HostCall call, final int[] voters) {
+        final Raft raft = parts.raft();
+        if (!raft.membership().contains(call.fromId())
+                && (call.toId() == 0 || raft.membership().isVoter(call.toId()))) {
+            return CompletableFuture.completedFuture(DONE);
+        }
+        final MembershipChange.Builder change = MembershipChange.builder();
+        if (call.toId() != 0) {
+            change.addVoter(call.toId());
+        }
+        final CompletableFuture<Membership> done = parts.adminRequests()
+                .tryChange(voters, change.remove(call.fromId()).build());
+        return done == null ? CompletableFuture.completedFuture(BUSY) : done.thenApply(members -> DONE);
+    }
+}
