@@ -4,6 +4,7 @@ import io.balsa.compare.comparison.HardwareMismatchException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine;
@@ -106,15 +107,24 @@ public final class Main {
         return command;
     }
 
-    /** Adds the command {@code run} if the arguments name no command. */
+    /** Adds the command {@code run} if the arguments name no command. The profile {@code groups} stands for a run of {@code peers}. */
     static String[] withDefaultCommand(final String... arguments) {
         final List<String> help = List.of("-h", "--help", "-V", "--version");
         final boolean named = arguments.length > 0 && (!arguments[0].startsWith("-") || help.contains(arguments[0]));
-        if (named) {
-            return arguments;
-        }
-        final List<String> completed = new ArrayList<>(List.of("run"));
+        final List<String> completed = new ArrayList<>(named ? List.of() : List.of("run"));
         completed.addAll(List.of(arguments));
+        for (final List<String> spelling : List.of(List.of("--profile", "groups"), List.of("--profile=groups"))) {
+            final int at = Collections.indexOfSubList(completed, spelling);
+            if (at > 0
+                    && completed.get(0).equals("run")
+                    && completed.stream().noneMatch(word -> word.startsWith("--profiles"))) {
+                completed.subList(at, at + spelling.size()).clear();
+                completed.set(0, "peers");
+                if (completed.stream().noneMatch(word -> word.startsWith("--groups"))) {
+                    completed.add("--groups=" + PeersCommand.PROFILE_GROUPS);
+                }
+            }
+        }
         return completed.toArray(new String[0]);
     }
 

@@ -7,8 +7,10 @@ import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.PeersRun;
 import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.JvmCommand;
 import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.report.peers.HeadlineTable;
 import io.balsa.bench.report.peers.PeersPage;
@@ -49,6 +51,14 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class PeersCommand implements Callable<Integer> {
+    static final String PROFILE_GROUPS = "1,100,10000";
+
+    /** The other systems that can run several groups. They have files and threads for each, so they get no more than the limit below. */
+    private static final List<String> WITH_GROUPS = List.of("jraft", "ratis");
+
+    private static final int MOST_PEER_GROUPS = 100;
+    private static final int MOST_GROUPS = 50_000;
+    private static final int GROUPS_OUTSTANDING = 1_024;
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final int LEAST_NODES = 3;
     private static final int MOST_NODES = 9;
@@ -219,6 +229,15 @@ final class PeersCommand implements Callable<Integer> {
     private @Nullable Integer ycsbRecords;
 
     @Option(
+            names = "--groups",
+            paramLabel = "N",
+            split = ",",
+            description = "Compare hosts that have these numbers of Raft groups with a single node: under load, idle,"
+                    + " beside a bad group, and after kills. SOFAJRaft and Ratis run with each number from 2 to 100."
+                    + " Takes one value each of --outstanding (1024), --rates (1000) and --bytes.")
+    private List<Integer> groups = new ArrayList<>();
+
+    @Option(
             names = "--output",
             paramLabel = "DIR",
             description = "Parent of the directory for the results of this run. Default: results/peers.")
@@ -262,7 +281,8 @@ final class PeersCommand implements Callable<Integer> {
         final PeersDirectory directory = PeersDirectory.create(
                 runs,
                 startedAt,
-                (etcdApi ? "etcd-api" : ycsbRecords != null ? "ycsb" : mode) + "-" + environment.commit7());
+                (etcdApi ? "etcd-api" : ycsbRecords != null ? "ycsb" : groups.isEmpty() ? mode : "groups") + "-"
+                        + environment.commit7());
         directory.write(environment);
         System.out.printf(
                 "%s, about %.0f minutes, results in %s%n",
@@ -279,7 +299,7 @@ final class PeersCommand implements Callable<Integer> {
         final HeadlineTable headline = new HeadlineTable(run);
         Files.writeString(directory.table(), headline.markdown(directory.readEnvironment()));
         System.out.println();
-        System.out.print(TextTables.render(headline.table()));
+        headline.tables().forEach(table -> System.out.print(TextTables.render(table)));
         System.out.println(headline.caption());
         run.warmups().forEach(System.out::println);
         run.unreachedLoads().forEach(System.out::println);
@@ -294,6 +314,9 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private List<String> systems(final PeerModules modules) throws IOException {
+        if (!groups.isEmpty()) {
+            return contenders();
+        }
         if (etcdApi) {
             return List.of(PeerModules.GATEWAY, PeerModules.ETCD);
         }
@@ -325,6 +348,9 @@ final class PeersCommand implements Callable<Integer> {
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
         check(etcdApi || !kubernetes, "--kubernetes: also give --etcd-api");
+        if (!groups.isEmpty()) {
+            return groupLoads();
+        }
         if (etcdApi) {
             return storeLoads();
         }
@@ -375,6 +401,9 @@ final class PeersCommand implements Callable<Integer> {
                     "--starts: with --failover or --recovery, each round needs its own start");
             return givenStarts;
         }
+        if (!groups.isEmpty()) {
+            return 1;
+        }
         // Resting clusters keep their heaps of 1 GiB a process. Some systems also never shorten their logs.
         final long memoryGib =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() >> 30;
@@ -383,6 +412,43 @@ final class PeersCommand implements Callable<Integer> {
 
     private int clients() {
         return givenClients != null ? givenClients : etcdApi ? STORE_CLIENTS : 1;
+    }
+
+    private List<String> contenders() {
+        check(
+                groups.stream().allMatch(count -> count >= 1 && count <= MOST_GROUPS),
+                "--groups: expected=1 to " + MOST_GROUPS);
+        final Set<String> names = new LinkedHashSet<>(List.of(BalsaSystem.NAME));
+        groups.stream().sorted().forEach(count -> names.add(new Contender(BalsaSystem.NAME, count).name()));
+        for (final String system : with == null ? WITH_GROUPS : with) {
+            check(
+                    WITH_GROUPS.contains(system) || system.equals(BalsaSystem.NAME),
+                    "--with: no system with groups: name=" + system + "; there are balsa, "
+                            + String.join(", ", WITH_GROUPS));
+            groups.stream()
+                    .filter(count -> count > 1 && count <= MOST_PEER_GROUPS)
+                    .sorted()
+                    .forEach(count -> names.add(new Contender(system, count).name()));
+        }
+        return List.copyOf(names);
+    }
+
+    private List<PeerLoad> groupLoads() {
+        Stream.of("--etcd-api", "--ycsb", "--failover", "--recovery", "--delay")
+                .forEach(option -> check(!isGiven(option), "--groups, " + option + ": give only one of them"));
+        final int size = onlyValue("--bytes", bytes, bytes.get(0));
+        final PeerLoad closed = PeerLoad.closed(onlyValue("--outstanding", outstanding, GROUPS_OUTSTANDING), size);
+        final PeerLoad open = PeerLoad.open(onlyValue("--rates", rates, rates.get(0)), size);
+        return Stream.concat(
+                        Stream.of(closed, open), Stream.of(GroupCase.values()).map(open::in))
+                .toList();
+    }
+
+    private int onlyValue(final String option, final List<Integer> values, final int otherwise) {
+        check(
+                !isGiven(option) || (values.size() == 1 && values.get(0) > 0),
+                option + ": with --groups, give only one number, at least 1");
+        return isGiven(option) ? values.get(0) : otherwise;
     }
 
     private PeerLoad ycsbLoad(final int records) {

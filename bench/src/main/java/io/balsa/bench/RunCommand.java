@@ -59,7 +59,8 @@ final class RunCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "quick",
-            description = "The profile: what to measure, and with which settings. A directory in profiles/. Default:"
+            description = "The profile: what to measure, and with which settings. A directory in profiles/, or groups,"
+                    + " which takes the options of 'peers'. Default:"
                     + " ${DEFAULT-VALUE}.")
     private String profileName;
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures all rounds of a plan. The clusters of a start warm up once, and then take turns under each load. If a start has only one round,
- * its systems run one after another, and never rest. A system that fails takes part again in the next start.
+ * or clusters with many groups, its systems run one after another, and never rest. A system that fails takes part again in the next start.
  *
  * <p>Threading: one thread. Ctrl-C kills all nodes and deletes their data.
  */
@@ -106,15 +106,18 @@ public final class PeerRounds implements AutoCloseable {
         for (int start = 0; start < plan.starts(); start++) {
             final List<Integer> rounds = plan.roundsOf(start);
             final List<String> all = order.next(List.copyOf(classPaths.keySet()));
-            final int together = rounds.size() == 1 ? 1 : all.size();
+            final int together = rounds.size() == 1 || plan.hasRaftGroups() ? 1 : all.size();
             for (int from = 0; from < all.size(); from += together) {
+                final String first = all.get(from);
                 turns.start(
                         all.subList(from, from + together),
                         system -> system,
                         system -> start(system, rounds, Objects.requireNonNull(classPaths.get(system))));
                 for (final List<PeerLoad> group : plan.groups()) {
-                    warmUp(group);
-                    measure(group, rounds, listener);
+                    warmUp(group.stream()
+                            .filter(load -> load.groupCase() == null)
+                            .toList());
+                    measure(group.stream().filter(load -> load.isFor(first)).toList(), rounds, listener);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.balsa.bench.peers;
 
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
@@ -48,6 +49,11 @@ public record PeersPlan(
         return systems.get(0);
     }
 
+    /** Returns whether the run compares numbers of Raft groups. */
+    public boolean hasRaftGroups() {
+        return systems.stream().anyMatch(system -> Contender.of(system).groups() > 0);
+    }
+
     /** Returns the numbers of the rounds of a start. The first start is 0, and the first round is 1. */
     List<Integer> roundsOf(final int start) {
         return IntStream.rangeClosed(start * rounds / starts + 1, (start + 1) * rounds / starts)
@@ -93,8 +99,10 @@ public record PeersPlan(
     public double plannedSeconds() {
         final double startSeconds = START_SECONDS
                 + groups().stream().mapToDouble(this::warmupSeconds).sum();
-        final double roundSeconds =
-                loads.stream().mapToDouble(this::turnSeconds).sum();
-        return systems.size() * (starts * startSeconds + rounds * roundSeconds);
+        final double roundSeconds = loads.stream()
+                .mapToDouble(load ->
+                        turnSeconds(load) * systems.stream().filter(load::isFor).count())
+                .sum();
+        return systems.size() * starts * startSeconds + rounds * roundSeconds;
     }
 }

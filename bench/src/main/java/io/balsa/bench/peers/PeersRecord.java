@@ -72,6 +72,7 @@ public record PeersRecord(
             fields.putIfAbsent("logMegabytes", fields.numberNode(0));
             fields.putIfAbsent("delayMs", fields.numberNode(0));
             fields.putIfAbsent("store", fields.nullNode());
+            fields.putIfAbsent("groupCase", fields.nullNode());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.PeersRecord.Missing;
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
@@ -78,7 +79,7 @@ public final class PeersRun {
         final Map<String, String> classPaths = new LinkedHashMap<>();
         for (final String system : plan.systems()) {
             try {
-                classPaths.put(system, modules.classPath(system));
+                classPaths.put(system, modules.classPath(Contender.of(system).system()));
             } catch (final IOException e) {
                 missing.add(new Missing(system, String.valueOf(e.getMessage())));
                 progress.result(system + " is left out: " + e.getMessage());

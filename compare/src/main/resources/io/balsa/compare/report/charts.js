@@ -116,6 +116,10 @@
       height: 240, legend: true, palette: null, marked: true, spanGaps: true,
       x: { name: "parameter", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true },
     },
+    groups: {
+      height: 240, legend: true, palette: null, points: true,
+      x: { name: "groups", log: true, format: count }, y: { format: plain, adapts: true, zeros: true },
+    },
     history: {
       height: 210, legend: true, palette: ["--s0"], marked: true, band: true,
       x: { name: "commit", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true, zeros: true },

@@ -5,22 +5,47 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
 import io.balsa.statemachine.StateMachine;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Main class of the process of one node. */
 public final class BalsaNode {
     private BalsaNode() {}
 
-    /** Runs a node that counts commands. */
+    /** Runs a node or a host that counts commands. */
     public static void main(final String[] arguments) throws InterruptedException {
-        run(arguments, new CountingMachine());
+        final PeerSetup setup = PeerSetup.parse(arguments);
+        if (setup.groups() == 0) {
+            run(arguments, new CountingMachine(0));
+            return;
+        }
+        final RaftHost host =
+                RaftHost.launch(config(arguments), groupId -> new CountingMachine(BadGroup.callNs(setup, groupId)));
+        if (host.groups().isEmpty()) {
+            final int[] members = IntStream.rangeClosed(1, setup.nodes()).toArray();
+            IntStream.range(0, setup.groups() + BadGroup.COUNT)
+                    .mapToObj(groupId -> host.create(groupId, members))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        host.awaitStop();
+        System.err.println("stopped: " + host.failure());
+        System.exit(1);
     }
 
     /** Runs a node with the arguments from {@link PeerSetup#java}. Ends the process if the node stops. */
     public static void run(final String[] arguments, final StateMachine machine) throws InterruptedException {
+        final RaftNode raft = RaftNode.launch(config(arguments), machine);
+        raft.awaitStop();
+        System.err.println("stopped: " + raft.failure());
+        System.exit(1);
+    }
+
+    private static NodeConfig config(final String[] arguments) {
         final int node = Integer.parseInt(arguments[0]);
         final PeerSetup setup = PeerSetup.parse(arguments);
         final NodeConfig.Builder config = NodeConfig.builder()
@@ -47,9 +72,6 @@ public final class BalsaNode {
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }
-        final RaftNode raft = RaftNode.launch(config.build(), machine);
-        raft.awaitStop();
-        System.err.println("stopped: " + raft.failure());
-        System.exit(1);
+        return config.build();
     }
 }

@@ -34,6 +34,8 @@ public final class BalsaSystem implements PeerSystem {
 
     @Override
     public PeerClient connect(final PeerSetup setup, final int commandBytes) {
-        return new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
+        return setup.groups() > 0
+                ? new GroupsPort(setup, commandBytes)
+                : new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
     }
 }

@@ -8,16 +8,26 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Counts commands, and answers with the first 8 bytes of the command, followed by the count. */
 final class CountingMachine implements StateMachine {
+    private final long callNs;
     private long count;
+
+    /** @param callNs time for which each command blocks */
+    CountingMachine(final long callNs) {
+        this.callNs = callNs;
+    }
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
+        if (callNs > 0) {
+            LockSupport.parkNanos(callNs);
+        }
         count++;
         response.buffer().putLong(0, command.buffer().getLong(command.offset()));
         response.buffer().putLong(Long.BYTES, count);

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  * @param folder empty folder for the data of all nodes
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
  * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node and as many for its relays
+ * @param groups see {@link Contender}; a client sends its commands to the groups in turn
  */
 public record PeerSetup(
         int nodes,
@@ -31,12 +32,16 @@ public record PeerSetup(
         boolean hasRelays,
         Path folder,
         Path buffers,
-        int firstPort) {
+        int firstPort,
+        int groups) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
     /** The election timeout for failover measurements. Leaders send ten heartbeats in this time. */
     public static final int ELECTION_TIMEOUT_MS = 1_000;
+
+    /** The election timeout of other systems with many groups. It spares them most heartbeats, and elections under load. */
+    public static final int GROUPS_ELECTION_TIMEOUT_MS = 10_000;
 
     /** Longest time for a client to find a leader. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(90);
@@ -67,7 +72,7 @@ public record PeerSetup(
             final List<Integer> ports = FreePorts.find(first, count);
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
-                return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0));
+                return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0);
             }
             first = ports.get(count - 1);
         }
@@ -113,7 +118,18 @@ public record PeerSetup(
 
     /** Returns a setup with the same ports, whose data is in a subfolder. */
     public PeerSetup in(final String name) {
-        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder.resolve(name), buffers, firstPort);
+        return new PeerSetup(
+                nodes, clients, durable, killsNodes, hasRelays, folder.resolve(name), buffers, firstPort, groups);
+    }
+
+    /** Returns this setup with a number of groups. */
+    public PeerSetup withGroups(final int count) {
+        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, firstPort, count);
+    }
+
+    /** Returns the number of groups that get commands, at least 1. */
+    public int groupCount() {
+        return Math.max(1, groups);
     }
 
     /** Returns the folder of a node's data. */
@@ -139,7 +155,8 @@ public record PeerSetup(
                         Boolean.toString(hasRelays),
                         folder.toString(),
                         buffers.toString(),
-                        Integer.toString(firstPort)));
+                        Integer.toString(firstPort),
+                        Integer.toString(groups)));
     }
 
     /**
@@ -154,6 +171,7 @@ public record PeerSetup(
                 Boolean.parseBoolean(arguments[5]),
                 Path.of(arguments[6]),
                 Path.of(arguments[7]),
-                Integer.parseInt(arguments[8]));
+                Integer.parseInt(arguments[8]),
+                Integer.parseInt(arguments[9]));
     }
 }

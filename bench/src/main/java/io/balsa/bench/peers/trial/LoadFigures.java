@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one load on one system in one round. If the load killed nodes, the latency is the time until a new command was answered.
  * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate, the processor times and the
- * shares are 0.
+ * shares are 0. An idle cluster has other meanings, see {@link #ofIdle}.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
  * @param commandsPerSecond commands answered per second in the measured part
@@ -45,8 +45,27 @@ public record LoadFigures(
         return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null);
     }
 
+    /**
+     * Returns the results of an idle cluster.
+     *
+     * @param wakeNs time until every group has answered again; stored as the latency
+     * @param microsPerSecond processor time of one node; stored as the time per command
+     * @param nodeBytes live heap and direct buffers of one node
+     */
+    static LoadFigures ofIdle(
+            final PeerLoad load, final long wakeNs, final double microsPerSecond, final long nodeBytes) {
+        return new LoadFigures(
+                load, null, 0, ofRecovery(load, wakeNs, 0).latency, microsPerSecond, 0, 0, 0, nodeBytes, "", null);
+    }
+
     /** Returns the results in one line. */
     public String words() {
+        if (load.groupCase() == GroupCase.IDLE) {
+            return "idle: %.1f%% of a core and %,d MiB per node".formatted(nodeMicrosPerCommand / 1e4, nodeBytes >> 20);
+        }
+        if (load.groupCase() != null && load.kills() && latency != null) {
+            return "%s: every group has answered after %,.0f ms".formatted(load.words(), latency.maxNs() / 1e6);
+        }
         if (load.kills()) {
             return latency == null
                     ? String.valueOf(failure)

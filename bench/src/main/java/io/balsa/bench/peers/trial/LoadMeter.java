@@ -69,6 +69,12 @@ final class LoadMeter {
         }
     }
 
+    /** Returns a client, whose tags start at 0. */
+    CommandPort port() {
+        ports.get(0).begin();
+        return ports.get(0);
+    }
+
     LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
         final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();

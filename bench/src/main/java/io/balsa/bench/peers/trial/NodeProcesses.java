@@ -1,5 +1,7 @@
 package io.balsa.bench.peers.trial;
 
+import com.sun.tools.attach.AttachNotSupportedException;
+import com.sun.tools.attach.VirtualMachine;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.probe.ProcessMeter;
@@ -7,12 +9,19 @@ import io.balsa.bench.probe.ProcessUse;
 import io.balsa.compare.platform.ForeignText;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.management.MBeanServerConnection;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 
 /**
  * The nodes of one cluster. Threading: one thread, except {@link #close}, which a shutdown hook may call at any time.
@@ -92,6 +101,44 @@ final class NodeProcesses implements AutoCloseable {
     /** Kills a node, to simulate a crash. */
     void kill(final int node) {
         processes.get(node).destroyForcibly();
+    }
+
+    /** Starts a killed node again. */
+    synchronized void revive(final int node, final List<String> nodeCommand) throws IOException {
+        processes.get(node).onExit().join();
+        start(nodeCommand, logs.get(node));
+        processes.set(node, processes.remove(processes.size() - 1));
+        logs.remove(logs.size() - 1);
+    }
+
+    /** Returns the heap after a collection, plus the direct buffers, of all nodes. They must be JVMs. */
+    long liveBytes() throws IOException {
+        long bytes = 0;
+        for (final Process process : processes) {
+            try (JMXConnector connector = JMXConnectorFactory.connect(managementAddress(process))) {
+                final MBeanServerConnection jvm = connector.getMBeanServerConnection();
+                final MemoryMXBean heap = ManagementFactory.getPlatformMXBean(jvm, MemoryMXBean.class);
+                heap.gc();
+                bytes += heap.getHeapMemoryUsage().getUsed();
+                bytes += ManagementFactory.newPlatformMXBeanProxy(
+                                jvm, "java.nio:type=BufferPool,name=direct", BufferPoolMXBean.class)
+                        .getMemoryUsed();
+            }
+        }
+        return bytes;
+    }
+
+    private static JMXServiceURL managementAddress(final Process process) throws IOException {
+        try {
+            final VirtualMachine jvm = VirtualMachine.attach(Long.toString(process.pid()));
+            try {
+                return new JMXServiceURL(jvm.startLocalManagementAgent());
+            } finally {
+                jvm.detach();
+            }
+        } catch (final AttachNotSupportedException e) {
+            throw new IOException("the memory of a node cannot be read: pid=" + process.pid() + ", cause=" + e, e);
+        }
     }
 
     /** Kills all nodes and waits until their processes have ended. The nodes can start again with the same data. */

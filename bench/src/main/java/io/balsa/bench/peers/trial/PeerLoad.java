@@ -1,5 +1,7 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.compare.report.Format;
 import java.math.BigDecimal;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param store what the load does in a key-value store; null if the load sends plain commands. Each value in the store has
  *     {@code commandBytes} bytes.
  * @param delayMs one-way delay between nodes
+ * @param groupCase null if all groups only get this load
  */
 public record PeerLoad(
         int outstanding,
@@ -28,38 +31,53 @@ public record PeerLoad(
         boolean killsLeader,
         int logMegabytes,
         @Nullable StoreLoad store,
-        double delayMs) {
+        double delayMs,
+        @Nullable GroupCase groupCase) {
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
     /** Returns a closed loop. */
     public static PeerLoad closed(final int outstanding, final int commandBytes) {
-        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, 0);
+        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, 0, null);
     }
 
     /** Returns an open loop. */
     public static PeerLoad open(final int ratePerSecond, final int commandBytes) {
-        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0);
+        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0, null);
     }
 
     /** Returns a workload with a fixed rate, during which the leader is killed. */
     public static PeerLoad failover(final int commandBytes) {
-        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null, 0);
+        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null, 0, null);
     }
 
     /** Returns a workload that writes {@code logMegabytes} to the log in a closed loop, and then kills and restarts all nodes. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
-        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null, 0);
+        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null, 0, null);
     }
 
     /** Returns a closed loop on a key-value store. */
     public static PeerLoad onStore(final StoreLoad store, final int outstanding, final int valueBytes) {
-        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0);
+        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0, null);
     }
 
     /** Returns this load with another delay between nodes. */
     public PeerLoad delayed(final double ms) {
-        return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms);
+        return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase);
+    }
+
+    /** Returns this load in a special case. Only a flood and a slow group keep the rate. */
+    public PeerLoad in(final GroupCase special) {
+        final int rate = special == GroupCase.FLOOD || special == GroupCase.SLOW ? ratePerSecond : 0;
+        return new PeerLoad(0, rate, commandBytes, false, 0, null, delayMs, special);
+    }
+
+    /** Returns whether a system gets this load. Faults are measured only on hosts of Balsa with several groups. */
+    public boolean isFor(final String name) {
+        final Contender contender = Contender.of(name);
+        return groupCase == null
+                || groupCase == GroupCase.IDLE
+                || (contender.groups() > 1 && contender.system().equals(BalsaSystem.NAME));
     }
 
     /** Returns whether the same clients can send both loads. */
@@ -80,6 +98,9 @@ public record PeerLoad(
     }
 
     private String plainKey() {
+        if (groupCase != null) {
+            return groupCase.name().toLowerCase(Locale.ROOT);
+        }
         if (store != null) {
             return store.key();
         }
@@ -96,6 +117,9 @@ public record PeerLoad(
     }
 
     private String plainWords() {
+        if (groupCase != null) {
+            return (hasRate() ? Format.count(ratePerSecond) + "/s " : "") + groupCase.words();
+        }
         if (store != null) {
             return store.words()
                     + (store.kind() == StoreLoad.Kind.YCSB_A ? ", " + Format.count(outstanding) + " outstanding" : "");
@@ -110,7 +134,16 @@ public record PeerLoad(
 
     /** Returns whether nodes are killed. The only result is then how long the cluster needs to answer commands again. */
     public boolean kills() {
-        return killsLeader || logMegabytes > 0 || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
+        return killsLeader
+                || groupCase == GroupCase.KILL
+                || groupCase == GroupCase.RESTART
+                || logMegabytes > 0
+                || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
+    }
+
+    /** Returns whether the latency of each command is recorded. */
+    public boolean hasLatencies() {
+        return !kills() && groupCase != GroupCase.IDLE;
     }
 
     /** Returns whether this is an open loop, which sends commands at fixed times. */

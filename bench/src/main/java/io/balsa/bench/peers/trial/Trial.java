@@ -2,6 +2,7 @@ package io.balsa.bench.peers.trial;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
@@ -70,13 +71,14 @@ public final class Trial {
         this.nodes = nodes;
         logs = Path.of(plan.output(), "nodes");
         setup = PeerSetup.withFreePorts(
-                plan.nodes(),
-                plan.clients(),
-                plan.durable(),
-                plan.loads().stream().anyMatch(PeerLoad::kills),
-                plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
-                Path.of(plan.folder()),
-                Path.of(plan.buffers()));
+                        plan.nodes(),
+                        plan.clients(),
+                        plan.durable(),
+                        plan.loads().stream().anyMatch(load -> load.kills() && load.groupCase() == null),
+                        plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
+                        Path.of(plan.folder()),
+                        Path.of(plan.buffers()))
+                .withGroups(Contender.of(plan.system()).groups());
         links = new NodeLinks(setup);
     }
 
@@ -98,7 +100,7 @@ public final class Trial {
         try (NodeProcesses nodes = new NodeProcesses()) {
             Runtime.getRuntime().addShutdownHook(new Thread(nodes::close, "end-nodes"));
             try {
-                new Trial(plan, find(plan.system()), nodes).serve(replies);
+                new Trial(plan, find(Contender.of(plan.system()).system()), nodes).serve(replies);
             } catch (final IOException | RuntimeException e) {
                 replies.println(Json.line(new Reply(plan.system(), nodes.explain(e), ProcessUse.NONE, 0, null)));
             }
@@ -116,7 +118,7 @@ public final class Trial {
     }
 
     private void serve(final PrintStream replies) throws IOException, InterruptedException {
-        final String title = system.title();
+        final String title = system.title() + Contender.of(plan.system()).suffix();
         final PeerLoad first = plan.loads().get(0);
         start(setup, first);
         if (!first.kills()) {
@@ -165,6 +167,13 @@ public final class Trial {
     }
 
     private LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        if (load.groupCase() == GroupCase.RESTART) {
+            disconnect();
+            return new GroupMeter(system, setup.in(load.key()), nodes, plan).restart(load);
+        }
+        if (load.groupCase() != null) {
+            return new GroupMeter(system, setup, nodes, plan).measure(load, round, meter(load));
+        }
         if (!load.kills()) {
             return meter(load).measure(load, round);
         }

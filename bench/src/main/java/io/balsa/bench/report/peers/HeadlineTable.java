@@ -11,6 +11,7 @@ import io.balsa.compare.report.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 
 /** The most important figures, with one column for each system. The table is used on the terminal, in the page and in a README. */
 public final class HeadlineTable {
@@ -29,7 +30,9 @@ public final class HeadlineTable {
     public Table table() {
         final List<String> columns = new ArrayList<>(List.of("<" + setup(run.plan())));
         columns.addAll(figures.titles().values());
-        final Table table = new Table("Compared with other systems", columns.toArray(new String[0]));
+        final Table table = new Table(
+                run.plan().hasRaftGroups() ? "Many groups" : "Compared with other systems",
+                columns.toArray(new String[0]));
         for (final PeerLoad load : figures.loads()) {
             for (final PeerMeasure measure : PeerMeasure.of(load)) {
                 if (measure.isHeadline(load)) {
@@ -40,6 +43,11 @@ public final class HeadlineTable {
         return table;
     }
 
+    /** Returns {@link #table}, and in a run with many groups also the ratios. */
+    public List<Table> tables() {
+        return run.plan().hasRaftGroups() ? List.of(table(), new GroupFigures(figures).ratios()) : List.of(table());
+    }
+
     /** Returns the explanation of the figures. */
     public String caption() {
         final int rounds = run.plan().rounds();
@@ -48,20 +56,27 @@ public final class HeadlineTable {
                 + (starts == rounds
                         ? ""
                         : " on " + (starts == 1 ? "one start" : starts + " starts") + " of each system")
-                + (figures.peers().isEmpty()
+                + (figures.peers().isEmpty() || run.plan().hasRaftGroups()
                         ? "."
                         : "; the brackets show how many times better Balsa was, from its worst round to its best.");
     }
 
     /** Returns the table as Markdown, with its caption, the machine and the commit. */
     public String markdown(final Environment environment) {
-        return MarkdownTables.render(table()) + "\n" + caption() + " Measured with `scripts/bench peers " + option()
+        return tables().stream().map(MarkdownTables::render).collect(Collectors.joining("\n")) + "\n" + caption()
+                + " Measured with `scripts/bench peers " + option()
                 + "` at commit " + environment.commit7()
                 + (environment.dirty() ? " with local changes" : "") + " on " + MachineFacts.sentence(run, environment)
                 + "\n";
     }
 
     private String option() {
+        if (run.plan().hasRaftGroups()) {
+            return "--groups "
+                    + new GroupFigures(figures)
+                            .counts().stream().map(String::valueOf).collect(Collectors.joining(","))
+                    + (run.plan().durable() ? "" : " --mode memory");
+        }
         final StoreLoad store = run.plan().loads().get(0).store();
         if (store != null) {
             return switch (store.kind()) {
@@ -100,7 +115,7 @@ public final class HeadlineTable {
         final List<String> cells = new ArrayList<>(List.of(measure.words() + ", " + words(run.plan(), load)));
         for (final String system : figures.titles().keySet()) {
             final OptionalDouble median = figures.median(system, load, measure);
-            final String ratio = system.equals(run.plan().balsa())
+            final String ratio = system.equals(run.plan().balsa()) || run.plan().hasRaftGroups()
                     ? ""
                     : figures.advantage(system, load, measure).words();
             cells.add(

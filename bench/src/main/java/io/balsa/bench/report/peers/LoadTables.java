@@ -24,7 +24,7 @@ final class LoadTables {
     /** Returns a table with one line for each system and round. */
     Table load(final PeerLoad load) {
         final String title = HeadlineTable.words(run.plan(), load);
-        return load.kills()
+        return !load.hasLatencies()
                 ? fill(
                         new Table(
                                 title,
@@ -75,8 +75,9 @@ final class LoadTables {
             table.remarkRow(failure, trial.title(), round);
             return;
         }
-        if (figures.load().kills()) {
-            table.row(trial.title(), round, Format.time(latency.p50Ns()), failure);
+        if (!figures.load().hasLatencies()) {
+            final PeerMeasure measure = PeerMeasure.of(figures.load()).get(0);
+            table.row(trial.title(), round, measure.text(measure.value(figures, latency)), failure);
             return;
         }
         table.row(

@@ -29,7 +29,12 @@ final class PeerFigures {
                     .filter(trial ->
                             trial.system().equals(system) && !trial.loads().isEmpty())
                     .findFirst()
-                    .ifPresent(trial -> titles.put(system, trial.title()));
+                    .ifPresent(trial -> titles.put(
+                            system,
+                            run.plan().hasRaftGroups()
+                                            && system.equals(run.plan().balsa())
+                                    ? "RaftNode"
+                                    : trial.title()));
         }
     }
 

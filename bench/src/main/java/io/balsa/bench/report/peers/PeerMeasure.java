@@ -14,6 +14,8 @@ enum PeerMeasure {
     PROCESSOR("processor time per command"),
     FAILOVER("time from leader kill to next answer"),
     RECOVERY("time from restart of all nodes to first answer"),
+    EVERY_GROUP("time until every group answers"),
+    IDLE_SHARE("share of a core per node"),
     MEMORY("memory of a node");
 
     private static final double NS_PER_US = 1e3;
@@ -34,6 +36,9 @@ enum PeerMeasure {
      * also left out for a load with one outstanding command, because it is then just the inverse of the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
+        if (load.groupCase() != null) {
+            return load.kills() ? List.of(EVERY_GROUP) : load.hasRate() ? List.of(P99) : List.of(IDLE_SHARE, MEMORY);
+        }
         if (load.store() != null) {
             return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
         }
@@ -49,7 +54,7 @@ enum PeerMeasure {
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, FAILOVER, RECOVERY, MEMORY -> true;
+            case RATE, FAILOVER, RECOVERY, EVERY_GROUP, IDLE_SHARE, MEMORY -> true;
             case MEDIAN -> load.outstanding() == 1;
             case P99 -> load.hasRate() || load.store() != null;
             case PROCESSOR -> !load.hasRate();
@@ -65,9 +70,10 @@ enum PeerMeasure {
     double value(final LoadFigures figures, final LatencySummary latency) {
         return switch (this) {
             case RATE -> figures.commandsPerSecond();
-            case MEDIAN, FAILOVER, RECOVERY -> latency.p50Ns();
+            case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
+            case IDLE_SHARE -> figures.nodeMicrosPerCommand() / 1e6;
             case MEMORY -> figures.nodeBytes();
         };
     }
@@ -75,6 +81,7 @@ enum PeerMeasure {
     String text(final double value) {
         return switch (this) {
             case RATE -> Format.count(value);
+            case IDLE_SHARE -> "%.1f%%".formatted(100 * value);
             case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
             default -> Format.time(Math.round(value));
         };

@@ -1,5 +1,6 @@
 package io.balsa.bench.report.peers;
 
+import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.PeersRecord.Missing;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.compare.report.HtmlTables;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Summarises which systems are ahead. The summary lists every figure in which another system is ahead of Balsa. It also lists the systems
@@ -35,6 +37,18 @@ final class PeersBanner {
                 sentence(counts),
                 details,
                 !counts.containsKey(Advantage.Side.BALSA) || counts.containsKey(Advantage.Side.PEER));
+    }
+
+    /** Lists the systems that were not measured completely; empty if there are none. */
+    static String failures(final PeersRecord run) {
+        final List<String> lines = Stream.concat(
+                        run.missing().stream().map(system -> system.system() + ": " + system.reason()),
+                        run.trials().stream()
+                                .filter(trial -> trial.failure() != null)
+                                .map(trial -> trial.system() + ": " + trial.failure()))
+                .distinct()
+                .toList();
+        return lines.isEmpty() ? "" : html("Some figures are missing.", lines, true);
     }
 
     private static String sentence(final Map<Advantage.Side, Integer> counts) {

@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Writes a comparison with other systems as one HTML page that works without a network. */
@@ -52,11 +54,25 @@ public final class PeersPage {
                 Map.entry("banner", PeersBanner.render(figures, run.withoutFigures())),
                 Map.entry("caption", HtmlTables.escape(headline.caption())),
                 Map.entry("figures", HtmlTables.render(headline.table())),
-                Map.entry("ratios", figures.peers().isEmpty() ? "" : new RatioLanes(figures).render()),
+                Map.entry(
+                        "ratios",
+                        figures.peers().isEmpty() || run.plan().hasRaftGroups()
+                                ? ""
+                                : new RatioLanes(figures).render()),
                 Map.entry("promise", HtmlTables.escape(promise())),
                 Map.entry("clients", clients()),
                 Map.entry("loads", loads()),
                 Map.entry("machine", HtmlTables.render(tables.machine(environment))));
+        if (run.plan().hasRaftGroups()) {
+            final GroupFigures groups = new GroupFigures(figures);
+            final Map<String, String> own = new HashMap<>(parts);
+            own.put("banner", PeersBanner.failures(run));
+            own.put("ratios", HtmlTables.render(groups.ratios()));
+            return Page.render(
+                    Page.resource(PeersPage.class, "groups.html"),
+                    own,
+                    Stream.concat(groups.charts().stream(), curves().stream()).toList());
+        }
         return Page.render(Page.resource(PeersPage.class, "peers.html"), parts, curves());
     }
 
@@ -96,7 +112,7 @@ public final class PeersPage {
     private List<Chart> curves() throws IOException {
         final List<Chart> charts = new ArrayList<>();
         for (final PeerLoad load :
-                figures.loads().stream().filter(each -> !each.kills()).toList()) {
+                figures.loads().stream().filter(PeerLoad::hasLatencies).toList()) {
             final List<Chart.Series> series = new ArrayList<>();
             final List<String> systems = List.copyOf(figures.titles().keySet());
             for (int i = 0; i < systems.size(); i++) {

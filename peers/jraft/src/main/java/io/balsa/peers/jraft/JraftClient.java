@@ -9,6 +9,8 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.Requests;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -24,24 +26,28 @@ final class JraftClient extends CallbackClient {
     private final CliClientServiceImpl service = new CliClientServiceImpl();
     private final Requests requests;
     private final PeerSetup setup;
-    private Endpoint leader;
-    private volatile boolean isLeaderLost;
+    private final Endpoint[] leaders;
+    private final Set<Integer> lostLeaders = ConcurrentHashMap.newKeySet();
 
     JraftClient(final PeerSetup setup, final Requests requests) {
         this.setup = setup;
         this.requests = requests;
-        RouteTable.getInstance().updateConfiguration(JraftSystem.GROUP, JraftSystem.members(setup));
         service.init(new CliOptions());
-        leader = awaitLeader();
+        leaders = new Endpoint[setup.groupCount()];
+        for (int group = 0; group < leaders.length; group++) {
+            RouteTable.getInstance().updateConfiguration(JraftSystem.group(group), JraftSystem.members(setup));
+            leaders[group] = awaitLeader(group);
+        }
     }
 
-    private Endpoint awaitLeader() {
+    private Endpoint awaitLeader(final int group) {
         final RouteTable routes = RouteTable.getInstance();
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
         while (System.nanoTime() - deadlineNs < 0) {
-            if (isLeaderKnown(routes)) {
+            if (isLeaderKnown(routes, group)) {
                 return JraftSystem.listener(
-                        setup, JraftSystem.members(setup).getPeers().indexOf(routes.selectLeader(JraftSystem.GROUP)));
+                        setup,
+                        JraftSystem.members(setup).getPeers().indexOf(routes.selectLeader(JraftSystem.group(group))));
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
@@ -49,9 +55,9 @@ final class JraftClient extends CallbackClient {
                 "no leader was found within the timeout: seconds=" + PeerSetup.CONNECT_TIMEOUT.toSeconds());
     }
 
-    private boolean isLeaderKnown(final RouteTable routes) {
+    private boolean isLeaderKnown(final RouteTable routes, final int group) {
         try {
-            return routes.refreshLeader(service, JraftSystem.GROUP, LOOK_TIMEOUT_MS)
+            return routes.refreshLeader(service, JraftSystem.group(group), LOOK_TIMEOUT_MS)
                     .isOk();
         } catch (final TimeoutException e) {
             return false;
@@ -63,28 +69,30 @@ final class JraftClient extends CallbackClient {
 
     @Override
     public boolean offer(final long tag) {
-        if (isLeaderLost) {
-            leader = awaitLeader();
-            isLeaderLost = false;
+        final byte[] request = requests.request(tag);
+        final int group = JraftSystem.groupOf(request, leaders.length);
+        if (lostLeaders.contains(group)) {
+            leaders[group] = awaitLeader(group);
+            lostLeaders.remove(group);
         }
         final InvokeCallback callback =
-                (answer, error) -> onAnswered(tag, error == null ? failure(tag, answer) : error.toString());
+                (answer, error) -> onAnswered(group, tag, error == null ? failure(tag, answer) : error.toString());
         try {
-            service.getRpcClient().invokeAsync(leader, new Payload(requests.request(tag)), callback, ANSWER_TIMEOUT_MS);
+            service.getRpcClient().invokeAsync(leaders[group], new Payload(request), callback, ANSWER_TIMEOUT_MS);
         } catch (final RemotingException e) {
             // The command was not sent, because too many commands are outstanding, or the leader is gone.
-            isLeaderLost = true;
+            lostLeaders.add(group);
             return false;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            onAnswered(tag, e.toString());
+            onAnswered(group, tag, e.toString());
         }
         return true;
     }
 
-    private void onAnswered(final long tag, final @Nullable String failure) {
+    private void onAnswered(final int group, final long tag, final @Nullable String failure) {
         if (failure != null) {
-            isLeaderLost = true;
+            lostLeaders.add(group);
         }
         onAnswer(tag, failure);
     }
@@ -96,7 +104,7 @@ final class JraftClient extends CallbackClient {
     @Override
     public int leader() {
         return IntStream.range(0, setup.nodes())
-                .filter(node -> JraftSystem.listener(setup, node).equals(leader))
+                .filter(node -> JraftSystem.listener(setup, node).equals(leaders[0]))
                 .findFirst()
                 .orElseThrow();
     }

@@ -11,29 +11,48 @@ import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /** A node of SOFAJRaft. This is the main class of its process. */
 final class JraftNode {
+    private static final int GROUP_RING_SLOTS = 2048;
+
     private JraftNode() {}
 
     public static void main(final String[] arguments) throws InterruptedException {
-        run(arguments, new CountingMachine());
+        run(
+                arguments,
+                Stream.generate(CountingMachine::new)
+                        .limit(PeerSetup.parse(arguments).groupCount())
+                        .toArray(JraftMachine[]::new));
     }
 
-    static void run(final String[] arguments, final JraftMachine machine) throws InterruptedException {
+    /** Runs one group for each state machine, all on one port. */
+    static void run(final String[] arguments, final JraftMachine... machines) throws InterruptedException {
         final int self = Integer.parseInt(arguments[0]);
         final PeerSetup setup = PeerSetup.parse(arguments);
         System.setProperty("bolt.tcp.server.idle.interval", Long.toString(PeerSetup.LONGEST_REST.toMillis()));
         final PeerId member = JraftSystem.member(setup, self);
-        final CompletableFuture<Node> node = new CompletableFuture<>();
+        final List<Node> nodes = new ArrayList<>();
         final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(JraftSystem.listener(setup, self));
-        server.registerProcessor(new Processor(node, machine));
-        node.complete(new RaftGroupService(JraftSystem.GROUP, member, options(setup, self, machine), server).start());
+        for (int group = 0; group < machines.length; group++) {
+            nodes.add(new RaftGroupService(
+                            JraftSystem.group(group),
+                            member,
+                            options(setup, self, group, machines[group]),
+                            server,
+                            true)
+                    .start(false));
+        }
+        server.registerProcessor(new Processor(nodes, List.of(machines)));
+        server.init(null);
         if (!setup.killsNodes()) {
-            keepFirstLeader(node.join());
+            nodes.forEach(JraftNode::keepFirstLeader);
         }
         Thread.currentThread().join();
     }
@@ -51,8 +70,10 @@ final class JraftNode {
         node.resetElectionTimeoutMs(timeoutMs);
     }
 
-    private static NodeOptions options(final PeerSetup setup, final int self, final JraftMachine machine) {
-        final Path data = setup.data(self);
+    private static NodeOptions options(
+            final PeerSetup setup, final int self, final int group, final JraftMachine machine) {
+        final Path data = setup.data(self).resolve(JraftSystem.group(group));
+        IoUtil.ensureDirectoryExists(data.toFile(), "folder of a group");
         final RaftOptions raft = new RaftOptions();
         raft.setSync(setup.durable());
         final NodeOptions options = new NodeOptions();
@@ -65,14 +86,25 @@ final class JraftNode {
         if (setup.killsNodes()) {
             options.setElectionTimeoutMs(PeerSetup.ELECTION_TIMEOUT_MS);
         }
+        if (setup.groups() > 1) {
+            // By default, each group has its own timer threads, and its rings take several megabytes.
+            options.setSharedTimerPool(true);
+            options.setSharedElectionTimer(true);
+            options.setSharedVoteTimer(true);
+            options.setSharedStepDownTimer(true);
+            options.setSharedSnapshotTimer(true);
+            raft.setDisruptorBufferSize(GROUP_RING_SLOTS);
+            options.setElectionTimeoutMs(PeerSetup.GROUPS_ELECTION_TIMEOUT_MS);
+        }
         return options;
     }
 
     /** Receives the requests of clients. The node rejects commands if it is not the leader. */
-    private record Processor(CompletableFuture<Node> node, JraftMachine machine) implements RpcProcessor<Payload> {
+    private record Processor(List<Node> nodes, List<JraftMachine> machines) implements RpcProcessor<Payload> {
         @Override
         public void handleRequest(final RpcContext client, final Payload request) {
-            machine.onRequest(node.join(), client, request.bytes());
+            final int group = JraftSystem.groupOf(request.bytes(), nodes.size());
+            machines.get(group).onRequest(nodes.get(group), client, request.bytes());
         }
 
         @Override

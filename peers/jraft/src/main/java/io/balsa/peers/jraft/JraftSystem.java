@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,13 +15,21 @@ import java.util.stream.IntStream;
 
 /** The adapter for SOFAJRaft. */
 public final class JraftSystem implements PeerSystem {
-    static final String GROUP = "balsa-peers";
 
     private static final int PORT = 0;
     private static final Pattern JAR = Pattern.compile("jraft-core-([^/]+)\\.jar");
 
     /** Called by the service loader. */
     public JraftSystem() {}
+
+    static String group(final int number) {
+        return "balsa-peers-" + number;
+    }
+
+    /** Returns the group of a request. With several groups, each request starts with its tag. */
+    static int groupOf(final byte[] request, final int groupCount) {
+        return groupCount == 1 ? 0 : (int) (ByteBuffer.wrap(request).getLong() % groupCount);
+    }
 
     static Configuration members(final PeerSetup setup) {
         return new Configuration(IntStream.range(0, setup.nodes())

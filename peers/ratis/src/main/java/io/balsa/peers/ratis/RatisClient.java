@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
@@ -46,12 +46,12 @@ final class RatisClient extends CallbackClient {
         final RaftProperties settings = new RaftProperties();
         RaftClientConfigKeys.Async.setOutstandingRequestsMax(settings, WINDOW);
         RaftClientConfigKeys.Rpc.setRequestTimeout(settings, ANSWER_TIMEOUT);
-        streams = Stream.generate(() -> RaftClient.newBuilder()
+        streams = IntStream.range(0, Math.max(1, STREAMS / setup.clients() / setup.groupCount()) * setup.groupCount())
+                .mapToObj(stream -> RaftClient.newBuilder()
                         .setProperties(settings)
-                        .setRaftGroup(RatisSystem.group(setup))
+                        .setRaftGroup(RatisSystem.group(setup, stream % setup.groupCount()))
                         .setRetryPolicy(RetryPolicies.retryForeverWithSleep(PAUSE))
                         .build())
-                .limit(Math.max(1, STREAMS / setup.clients()))
                 .toList();
         final long seconds = PeerSetup.CONNECT_TIMEOUT.toSeconds();
         try {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -35,19 +37,25 @@ final class RatisNode {
         Rpc.setTimeoutMin(settings, millis(PeerSetup.ELECTION_TIMEOUT_MS));
         if (setup.killsNodes()) {
             Rpc.setTimeoutMax(settings, millis(2L * PeerSetup.ELECTION_TIMEOUT_MS));
+        } else if (setup.groups() > 1) {
+            tuneForGroups(settings);
         } else {
             keepFirstLeader(settings, self);
             // Each entry of the log takes some heap until a snapshot covers it.
             RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
         }
-        RaftServer.newBuilder()
+        final RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(arguments[0]))
-                .setGroup(RatisSystem.group(setup))
+                .setGroup(RatisSystem.group(setup, 0))
                 .setProperties(settings)
-                .setStateMachine(new CountingMachine())
+                .setStateMachineRegistry(group -> new CountingMachine())
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .build()
-                .start();
+                .build();
+        server.start();
+        for (int group = 1; group < setup.groups(); group++) {
+            server.groupManagement(GroupManagementRequest.newAdd(
+                    ClientId.randomId(), server.getId(), group, RatisSystem.group(setup, group), true));
+        }
         Thread.currentThread().join();
     }
 
@@ -62,6 +70,15 @@ final class RatisNode {
         // With their default sizes, these two caches would fill most of the heap.
         Log.setSegmentCacheNumMax(settings, 2);
         RaftServerConfigKeys.RetryCache.setExpiryTime(settings, RatisClient.ANSWER_TIMEOUT);
+    }
+
+    /** Each group has its own write buffer and cached segments. With their default sizes, a hundred groups would not fit into the memory. */
+    private static void tuneForGroups(final RaftProperties settings) {
+        Rpc.setTimeoutMin(settings, millis(PeerSetup.GROUPS_ELECTION_TIMEOUT_MS));
+        Rpc.setTimeoutMax(settings, millis(2L * PeerSetup.GROUPS_ELECTION_TIMEOUT_MS));
+        Log.Appender.setBufferByteLimit(settings, SizeInBytes.valueOf("512KB"));
+        Log.setWriteBufferSize(settings, SizeInBytes.valueOf("1MB"));
+        Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("1MB"));
     }
 
     /** Prevents an election or a shutdown after each rest. The heartbeats keep their interval, which depends on the lowest timeout. */

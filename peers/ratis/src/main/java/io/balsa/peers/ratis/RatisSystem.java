@@ -21,9 +21,9 @@ public final class RatisSystem implements PeerSystem {
     /** Called by the service loader. */
     public RatisSystem() {}
 
-    static RaftGroup group(final PeerSetup setup) {
+    static RaftGroup group(final PeerSetup setup, final int number) {
         return RaftGroup.valueOf(
-                RaftGroupId.valueOf(new UUID(0, 1)),
+                RaftGroupId.valueOf(new UUID(0, number + 1L)),
                 IntStream.range(0, setup.nodes())
                         .mapToObj(node -> RaftPeer.newBuilder()
                                 .setId(Integer.toString(node))

@@ -1,0 +1,26 @@
+package io.balsa.bench.peers.trial;
+
+/** What happens to a cluster with many groups during a load. */
+public enum GroupCase {
+    /** Another client keeps its whole window of commands outstanding in an extra group. */
+    FLOOD("beside a group that floods"),
+    /** Another client keeps an extra group busy, whose state machine blocks in each command. */
+    SLOW("beside a slow group"),
+    /** No client sends anything. */
+    IDLE("idle"),
+    /** One host is killed. */
+    KILL("one host killed"),
+    /** All hosts of a new cluster are killed and started again. */
+    RESTART("all hosts restarted");
+
+    private final String words;
+
+    GroupCase(final String words) {
+        this.words = words;
+    }
+
+    /** Returns a description. */
+    public String words() {
+        return words;
+    }
+}
