@@ -209,6 +209,11 @@ public final class ApplyAgent implements Agent {
         return turns;
     }
 
+    /** Returns whether the state machine delays the duty cycle, and {@link #runOn} is possible now. */
+    public boolean needsThread() {
+        return turns == null && limit.isSlow() && !awaitingRestore && !isInEntry;
+    }
+
     public ApplyMemory memory() {
         return memory;
     }

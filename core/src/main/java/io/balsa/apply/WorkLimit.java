@@ -14,11 +14,19 @@ final class WorkLimit {
     /** Maximum number of entries or queries between two reads of the clock. Reading the clock can take as long as a short command. */
     private static final int MOST_PER_LOOK = 8;
 
+    /** A batch is slow if this many items use up its time. It then outweighs as many quick batches. */
+    private static final int FEW = 16;
+
+    /** Several slow batches are needed, because the first calls load classes, and a pause of the process can hit any call. */
+    private static final int MOST_SLOWNESS = 5 * FEW;
+
     private final int maxCount;
     private NanoClock clock = () -> 0;
     private long maxNs = Long.MAX_VALUE;
     private int count;
     private long startNs;
+    private boolean isOverTime;
+    private int slowness;
 
     /** @param maxCount maximum number of entries or queries, at least 1 */
     WorkLimit(final int maxCount) {
@@ -36,13 +44,27 @@ final class WorkLimit {
 
     /** Starts a batch. */
     void begin() {
+        if (count > 0 && !isSlow()) {
+            slowness = isOverTime && count <= FEW ? slowness + FEW : Math.max(0, slowness - 1);
+        }
+        isOverTime = false;
         count = 0;
         startNs = clock.nanoTime();
     }
 
     /** Returns whether one more entry or query is allowed now. The first one of a batch is always allowed. */
     boolean isOpen() {
-        return count < maxCount && (count == 0 || !isLookDue() || clock.nanoTime() - startNs < maxNs);
+        return count < maxCount && (count == 0 || !isLookDue() || hasTime());
+    }
+
+    private boolean hasTime() {
+        isOverTime = clock.nanoTime() - startNs >= maxNs;
+        return !isOverTime;
+    }
+
+    /** Returns whether batches have repeatedly been slow. Once true, it stays true. */
+    boolean isSlow() {
+        return slowness > MOST_SLOWNESS;
     }
 
     /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after every 8 entries. */

@@ -1,10 +1,10 @@
 package io.balsa.client;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
@@ -44,7 +44,6 @@ public final class EgressRing {
     private static final int FIFTH_OFFSET = 32;
     private static final int RESPONSE_OFFSET = FOURTH_OFFSET;
 
-    private static final long NOT_HELD = Long.MAX_VALUE;
     private static final int LEADER_BITS = 32;
     private static final long LEADER_MASK = 0xFFFF_FFFFL;
 
@@ -65,9 +64,6 @@ public final class EgressRing {
 
     /** Owned by the polling thread: the value of {@code leader} that it delivered last. */
     private long polledLeader;
-
-    /** Answers from this position on stay in the ring. */
-    private volatile long heldPosition = NOT_HELD;
 
     /**
      * Allocates the ring.
@@ -218,24 +214,6 @@ public final class EgressRing {
     }
 
     /**
-     * Keeps all answers that are offered from now on in the ring, until {@link #release}. Only the polling thread may call this.
-     *
-     * @hidden only the node uses it
-     */
-    public void hold() {
-        heldPosition = ring.producerPosition();
-    }
-
-    /**
-     * Ends {@link #hold}. Any thread may call this.
-     *
-     * @hidden only the node uses it
-     */
-    public void release() {
-        heldPosition = NOT_HELD;
-    }
-
-    /**
      * Delivers a change of the leader, if there is one. Then delivers the answers, oldest first.
      *
      * @param limit maximum number of answers to deliver, at least 1
@@ -252,14 +230,6 @@ public final class EgressRing {
             return count;
         }
         reader.handler = handler;
-        final long end = heldPosition;
-        if (end != NOT_HELD) {
-            int before = 0;
-            while (before < limit && ring.consumerPosition() < end) {
-                before += ring.read(reader, 1);
-            }
-            return count + before;
-        }
         final int read = ring.read(reader, limit);
         return count + read + (Rings.isAtBeginning(ring) ? ring.read(reader, limit - read) : 0);
     }

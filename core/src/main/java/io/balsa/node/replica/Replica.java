@@ -12,6 +12,7 @@ import io.balsa.network.Feature;
 import io.balsa.network.Transport;
 import io.balsa.node.CommandStage;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.Addresses;
@@ -68,7 +69,10 @@ public final class Replica {
     private final OutputRouter output;
     private final AvailabilityCheck availability;
     /** Null if the state machine runs in the duty cycle. */
-    private final @Nullable ApplyTurns turns;
+    private @Nullable ApplyTurns turns;
+
+    /** Takes over a state machine that delays the other groups; null if it must stay in the duty cycle. */
+    private final @Nullable ApplyPool poolIfSlow;
     /** Whether a tick has found the state lent to the apply thread. */
     private boolean isStateTickOwed;
     /** The applied index when the cycle last had the state. During a turn, the index rises before the responses may leave. */
@@ -91,6 +95,7 @@ public final class Replica {
         apply.limitTime(host.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
         final ApplyPool pool = host.applyPool();
         turns = pool != null && PartSettings.hasApplyThread(config, parts.stateMachine()) ? apply.runOn(pool) : null;
+        poolIfSlow = host.hasGroups() && config.get(NodeSetting.APPLY_THREAD) != 0 ? pool : null;
 
         versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
         sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
@@ -262,6 +267,9 @@ public final class Replica {
      * than a tick, heartbeats would be late, and a leader would notice too late that its lease has ended.
      */
     public int apply() {
+        if (poolIfSlow != null && apply.needsThread()) {
+            turns = apply.runOn(poolIfSlow);
+        }
         final int applied = apply.sendLateAnswers() + (turns == null ? apply.doWork() : 0);
         if (!apply.isLent()) {
             answerableIndex = apply.appliedIndex();

@@ -1,0 +1,212 @@
+package io.balsa.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.EgressRing;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Many agents share one loop's memory and two apply threads. The test runs the steps of all threads itself. */
+class SharedApplyTest {
+    private final ApplyMemory memory = new ApplyMemory(4, 400, 1 << 14, true);
+    private final ApplyPool pool = new ApplyPool(memory, 2, 100);
+    private final EgressRing egress = new EgressRing(4096);
+    private final List<String> answers = new ArrayList<>();
+    private final Set<Group> ready = new LinkedHashSet<>();
+    private long nowNs;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAnswerEachCommandOnceWhenRingsAreScarce(final boolean usesThreads) {
+        final Random random = new Random(1);
+        final List<String> expected = new ArrayList<>();
+        for (int id = 0; id < 100; id++) {
+            final Group group = new Group(usesThreads);
+            for (int i = 0; i < 20; i++) {
+                expected.add(group.commit(id + "x".repeat(random.nextInt(900))));
+            }
+        }
+
+        settle(0);
+
+        assertThat(answers.stream().sorted().toList())
+                .isEqualTo(expected.stream().sorted().toList());
+    }
+
+    @Test
+    void shouldServeOtherGroupsWhileOneIsBlocked() {
+        final Group blocked = new Group(true);
+        final String last = blocked.commit("blocked");
+        blocked.atCommand = () -> {
+            final String other = new Group(true).commit("other");
+            settle(1);
+            assertThat(answers).containsExactly(other);
+            assertThat(blocked.agent.tryClose()).isFalse();
+        };
+
+        settle(0);
+
+        assertThat(answers).hasSize(2).endsWith(last);
+        assertThat(blocked.agent.tryClose()).isTrue();
+    }
+
+    @Test
+    void shouldKeepThreadsAndRingsWhenGroupsFail() {
+        for (int i = 0; i < 50; i++) {
+            final Group failing = new Group(true);
+            failing.commit("fails");
+            failing.atCommand = () -> {
+                throw new InternalError("planted");
+            };
+            assertThatThrownBy(() -> settle(0)).isInstanceOf(ApplyException.class);
+            assertThat(failing.agent.tryClose()).isTrue();
+        }
+        final String answer = new Group(true).commit("healthy");
+
+        settle(0);
+
+        assertThat(answers).containsExactly(answer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 100})
+    void shouldMoveToAThreadOnlyWhenCallsAreOftenSlow(final int oneIn) {
+        final Group group = new Group(false);
+        group.agent.limitTime(() -> nowNs, 1000);
+        group.atCommand = () -> nowNs += group.sequence % oneIn == 0 ? 1000 : 1;
+        final List<String> expected = new ArrayList<>();
+
+        while (expected.size() < 1000) {
+            expected.add(group.commit("a"));
+            settle(0);
+        }
+
+        assertThat(group.turns != null).isEqualTo(oneIn < 100);
+        assertThat(answers).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldKeepQueriesIntactWhileTheirQueuesGrow(final long seed) {
+        final Random random = new Random(seed);
+        final ReadQueue queue = memory.newReadQueue(1 << 14, 600);
+        final ReadQueue neighbour = memory.newReadQueue(1 << 14, 600);
+        final ArrayDeque<String> model = new ArrayDeque<>();
+        for (int readId = 1; readId < 5000; readId++) {
+            final boolean isSelected = random.nextInt(3) > 0 && queue.next(0);
+            final String query = readId + "q".repeat(random.nextInt(random.nextInt(9) == 0 ? 590 : 40));
+            if (random.nextBoolean() && offer(queue, readId, query)) {
+                model.add(query);
+            }
+            offer(neighbour, readId, "n".repeat(query.length()));
+            neighbour.clear();
+            queue.onReady(readId - random.nextInt(3), 0);
+            if (isSelected) {
+                assertThat(queue.buffer().getStringWithoutLengthUtf8(queue.offset(), queue.length()))
+                        .isEqualTo(model.remove());
+                queue.remove();
+            }
+            queue.trim();
+        }
+        assertThat(model).hasSizeLessThan(50);
+    }
+
+    @Test
+    void shouldTakeShortQueriesWhenStuckGroupsHaveExhaustedThePool() {
+        int taken = 0;
+        for (int i = 0; i < 100; i++) {
+            final ReadQueue stuck = memory.newReadQueue(1 << 14, 600);
+            assertThat(offer(stuck, 1, "short")).isTrue();
+            while (offer(stuck, 1, "x".repeat(472))) {
+                taken++;
+                stuck.trim();
+            }
+        }
+
+        assertThat(taken * 512).isBetween(7 << 14, (9 << 14) + 100 * 1024);
+    }
+
+    private static boolean offer(final ReadQueue queue, final long readId, final String query) {
+        return queue.offer(readId, 1, 1, new UnsafeBuffer(query.getBytes(UTF_8)), 0, query.length());
+    }
+
+    /** Visits only groups that were woken or are held up, as a host does. */
+    private void settle(final int thread) {
+        while (!ready.isEmpty()) {
+            List.copyOf(ready).forEach(Group::step);
+            while (pool.hasTurn()) {
+                pool.threads().get(thread).doWork();
+            }
+            answers.addAll(new EgressLog().take(egress));
+        }
+    }
+
+    private final class Group implements StateMachine {
+        private final TestLog log = new TestLog();
+        private final long session = log.open(0, 8, 8, 0);
+        private final ApplyAgent agent = new ApplyAgent(
+                log.cursor(),
+                this,
+                new SessionTable(0),
+                TestLog.NO_MEMBERSHIPS,
+                memory.newReadQueue(1024, 100),
+                egress,
+                TestLog.GATEWAY_ID,
+                memory);
+        private ApplyTurns turns;
+        private Runnable atCommand = () -> {};
+        private long sequence;
+
+        Group(final boolean usesThreads) {
+            agent.respond(true);
+            agent.wakeWith(() -> ready.add(this));
+            turns = usesThreads ? agent.runOn(pool) : null;
+        }
+
+        /** Returns the expected answer. */
+        String commit(final String command) {
+            agent.onCommit(log.command(session, ++sequence, sequence - 1, command));
+            ready.add(this);
+            return session + "/" + sequence + " OK " + command.substring(0, Math.min(100, command.length()));
+        }
+
+        void step() {
+            ready.remove(this);
+            if (agent.needsThread()) {
+                turns = agent.runOn(pool);
+            }
+            if ((turns == null ? agent.doWork() : turns.takeBack() + turns.lend()) > 0 || agent.isHeldUp()) {
+                ready.add(this);
+            }
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            response.buffer().putBytes(0, command.buffer(), command.offset(), Math.min(100, command.length()));
+            response.length(Math.min(100, command.length()));
+            atCommand.run();
+        }
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void close() {}
+    }
+}

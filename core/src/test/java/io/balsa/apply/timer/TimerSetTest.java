@@ -1,0 +1,44 @@
+package io.balsa.apply.timer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TimerSetTest {
+    /** Replicas may change the form at different entries, even between two timers of one entry. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void shouldBehaveLikeTheWheelInBothForms(final long seed) {
+        final Random random = new Random(seed);
+        final TimerSet set = new TimerSet();
+        final TimerQueue wheel = new TimerQueue();
+        long time = 0;
+        while (set.size() < 3 * TimerSet.FEW) {
+            final long id = random.nextInt(2000) - 1000;
+            assertThat(set.expiryOf(id)).isEqualTo(wheel.expiryOf(id));
+            switch (random.nextInt(5)) {
+                case 0 -> assertThat(set.remove(id)).isEqualTo(wheel.remove(id));
+                case 1 -> {
+                    final TimerQueue.Step step = wheel.advance(time);
+                    assertThat(set.advance(time)).isEqualTo(step);
+                    if (step == TimerQueue.Step.EXPIRED) {
+                        assertThat(set.expiredId()).isEqualTo(wheel.expiredId());
+                        assertThat(set.expiredAt()).isEqualTo(wheel.expiredAt());
+                    } else {
+                        time += random.nextInt(10);
+                    }
+                }
+                default -> {
+                    final long expiry = time + 1 + random.nextInt(30);
+                    set.put(id, expiry);
+                    wheel.put(id, expiry);
+                }
+            }
+            assertThat(set.hash()).isEqualTo(wheel.hash());
+        }
+        set.clear();
+        wheel.clear();
+    }
+}
