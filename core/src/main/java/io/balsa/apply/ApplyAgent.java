@@ -214,6 +214,17 @@ public final class ApplyAgent implements Agent {
         return turns == null && limit.isSlow() && !awaitingRestore && !isInEntry;
     }
 
+    /** Returns whether an answer waits for room in the egress ring. No thread reports that room, so the next cycle must try again. */
+    public boolean isHeldUp() {
+        return turns == null && isAtHand() && !(reply.hasRoom() && eventSender.isReady()) && hasWork(readableIndex());
+    }
+
+    /** Returns whether work is left, or another thread could hang. The state must be {@linkplain #isAtHand at hand}. */
+    public boolean needsTicks() {
+        final LateAnswers late = queries.late();
+        return (late != null && late.isOpen()) || hangingTicks() > 0 || hasWork(readableIndex());
+    }
+
     public ApplyMemory memory() {
         return memory;
     }
@@ -241,14 +252,6 @@ public final class ApplyAgent implements Agent {
     /** Returns the index up to which entries may be applied. */
     long readableIndex() {
         return Math.min(commitIndex(), rights.lastSafeIndex());
-    }
-
-    /** Returns whether work is left for which no thread will wake the duty cycle, for example because the egress ring is full. */
-    public boolean isHeldUp() {
-        final LateAnswers late = queries.late();
-        return isAtHand()
-                && ((late != null && late.isHeldUp())
-                        || ((turns == null || !turns.waitsForRing()) && hasWork(readableIndex())));
     }
 
     /**

@@ -241,10 +241,6 @@ public final class ApplyTurns {
         return isLent;
     }
 
-    boolean waitsForRing() {
-        return waitsForRing;
-    }
-
     boolean isFarBehind() {
         return agent.commitIndex() - agent.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
     }

@@ -149,9 +149,9 @@ final class LateAnswers implements AutoCloseable {
         return count;
     }
 
-    /** Returns whether an answer waits for the egress ring, or for a buffer that another group has. */
-    boolean isHeldUp() {
-        return unsent != null || (!waiting.isEmpty() && pool.isExhausted());
+    /** Returns whether an answer is running, or waits for a buffer or for the egress ring. */
+    boolean isOpen() {
+        return unsent != null || !waiting.isEmpty() || finishedCount.get() < startedCount.get();
     }
 
     /** Returns the buffers to the pool. An answer that is still running calls this again. */

@@ -54,6 +54,7 @@ public final class Replica {
 
     private final ReplicaParts parts;
     private final Raft raft;
+    private final boolean hasGroups;
     private final Addresses addresses;
     private final Transport peers;
     private final ApplyAgent apply;
@@ -95,7 +96,8 @@ public final class Replica {
         apply.limitTime(host.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
         final ApplyPool pool = host.applyPool();
         turns = pool != null && PartSettings.hasApplyThread(config, parts.stateMachine()) ? apply.runOn(pool) : null;
-        poolIfSlow = host.hasGroups() && config.get(NodeSetting.APPLY_THREAD) != 0 ? pool : null;
+        hasGroups = host.hasGroups();
+        poolIfSlow = hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? pool : null;
 
         versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
         sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
@@ -271,6 +273,9 @@ public final class Replica {
             turns = apply.runOn(poolIfSlow);
         }
         final int applied = apply.sendLateAnswers() + (turns == null ? apply.doWork() : 0);
+        if (hasGroups && apply.isHeldUp()) {
+            parts.schedule().wakeUp();
+        }
         if (!apply.isLent()) {
             answerableIndex = apply.appliedIndex();
             stageTimes.reach(CommandStage.APPLIED, answerableIndex);

@@ -109,7 +109,7 @@ public final class ReplicaRest {
         return apply.isAtHand()
                 && apply.appliedIndex() == raft.commitIndex()
                 && !apply.isBackPressured()
-                && apply.hangingTicks() == 0
+                && !apply.needsTicks()
                 && !apply.exceptions().isInDoubt()
                 && !parts.snapshots().isUnderWay()
                 && !availability.needsTicks();

@@ -102,13 +102,9 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         return !isHeldUp && !fromTransfer.isEmpty();
     }
 
-    /** Returns whether a message waits for a peer's queue, the log or the state. */
-    boolean isHeldUp() {
-        return isHeldUp;
-    }
-
-    boolean isReceiving() {
-        return waiting != null || offers.isOwing();
+    /** Returns whether an offer is open, or a message waits for a peer's queue, the log or the state. */
+    boolean needsTicks() {
+        return isHeldUp || waiting != null || offers.isOwing();
     }
 
     void close() {

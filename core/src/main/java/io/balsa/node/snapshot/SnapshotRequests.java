@@ -76,6 +76,11 @@ public final class SnapshotRequests {
         return reads != null && administrators.isPossible() && reads.isPending();
     }
 
+    /** Returns whether an answer waits, for example for room in the egress ring. */
+    boolean needsTicks() {
+        return (reads != null && reads.isPending()) || pending.next(apply.appliedIndex());
+    }
+
     /** Confirms the requests up to a read id; see {@link ReadQueue#onReady}. */
     public void onReady(final long readId, final long index) {
         pending.onReady(readId, index);

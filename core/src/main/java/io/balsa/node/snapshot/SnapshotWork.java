@@ -54,12 +54,7 @@ public final class SnapshotWork {
 
     /** Returns whether a snapshot is being written, sent or received. The replica then needs its ticks. */
     public boolean isUnderWay() {
-        return jobs.isUnderWay() || keeper.needsTicks() || exchange.isReceiving() || isHeldUp();
-    }
-
-    /** Returns whether work waits for something that does not wake the replica, such as room in a peer's queue. */
-    public boolean isHeldUp() {
-        return exchange.isHeldUp() || requests.isPending();
+        return jobs.isUnderWay() || keeper.needsTicks() || exchange.needsTicks() || requests.needsTicks();
     }
 
     /** Returns the handler for messages from other nodes. */

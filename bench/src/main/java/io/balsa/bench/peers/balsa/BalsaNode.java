@@ -25,7 +25,7 @@ public final class BalsaNode {
         }
         final RaftHost host =
                 RaftHost.launch(config(arguments), groupId -> new CountingMachine(BadGroup.callNs(setup, groupId)));
-        if (host.groups().isEmpty()) {
+        if (host.groups().length == 0) {
             final int[] members = IntStream.rangeClosed(1, setup.nodes()).toArray();
             IntStream.range(0, setup.groups() + BadGroup.COUNT)
                     .mapToObj(groupId -> host.create(groupId, members))
@@ -56,7 +56,7 @@ public final class BalsaNode {
                                 + ":" + setup.port(i, BalsaSystem.CLIENT_PORT)))
                         .toArray(Member[]::new))
                 .dataDirectory(setup.data(node))
-                .threadingMode(ThreadingMode.SHARED_ADAPTIVE_SYNC)
+                .threadingMode(setup.groups() > 0 ? ThreadingMode.SHARED : ThreadingMode.SHARED_ADAPTIVE_SYNC)
                 .set(
                         NodeSetting.MAX_CONNECTIONS,
                         Math.max(NodeSetting.MAX_CONNECTIONS.defaultValue(), 2L * setup.clients()))

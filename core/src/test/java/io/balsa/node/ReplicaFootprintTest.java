@@ -1,0 +1,112 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.balsa.client.GroupClient;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateMemory;
+import io.balsa.testing.Thorough;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Counts the live objects and the direct memory of three hosts, before and after they get many groups. */
+class ReplicaFootprintTest {
+    private static final int GROUPS = 500;
+    private static final int HOSTS = 3;
+    private static final long MOST_IDLE_BYTES = 16 << 10;
+    private static final long MOST_USED_BYTES = 17 << 10;
+
+    @TempDir
+    private Path root;
+
+    @Test
+    @Thorough
+    void shouldKeepIdleAndUsedReplicasSmall() throws JMException {
+        try (TestHosts hosts = new TestHosts(root, HOSTS, (hostId, groupId) -> new Stateless(), config -> config)) {
+            // The first groups fill the pools of the hosts.
+            create(hosts, 0);
+            use(hosts, 0);
+            final Map<String, Long> before = bytesByClass();
+
+            create(hosts, GROUPS);
+            final Map<String, Long> idle = bytesByClass();
+            use(hosts, GROUPS);
+            final Map<String, Long> used = bytesByClass();
+
+            assertAll(
+                    () -> assertGrowth(before, idle, MOST_IDLE_BYTES),
+                    () -> assertGrowth(before, used, MOST_USED_BYTES));
+        }
+    }
+
+    private static void create(final TestHosts hosts, final int firstId) {
+        hosts.create(IntStream.range(firstId, firstId + GROUPS), 1, 2, 3);
+        IntStream.range(firstId, firstId + GROUPS).forEach(hosts::leader);
+    }
+
+    private static void use(final TestHosts hosts, final int firstId) {
+        try (GroupClient client = GroupClient.open(hosts.clientAddresses())) {
+            IntStream.range(firstId, firstId + GROUPS)
+                    .mapToObj(client::group)
+                    .map(group -> group.commandAsync(new byte[256]).thenCompose(done -> group.queryAsync(new byte[8])))
+                    .toList()
+                    .forEach(TestHosts::await);
+        }
+    }
+
+    private static void assertGrowth(
+            final Map<String, Long> before, final Map<String, Long> after, final long mostBytes) {
+        final Map<String, Long> growth = new HashMap<>(after);
+        growth.replaceAll((name, bytes) -> (bytes - before.getOrDefault(name, 0L)) / (HOSTS * GROUPS));
+        growth.values().removeIf(bytes -> bytes == 0);
+        final long sum = growth.values().stream().mapToLong(Long::longValue).sum();
+        System.out.println("bytes per replica: " + sum + " "
+                + growth.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .toList());
+        assertThat(sum).as("bytes per replica; the output lists the classes").isBetween(1024L, mostBytes);
+    }
+
+    private static Map<String, Long> bytesByClass() throws JMException {
+        final Object histogram = ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {null},
+                        new String[] {String[].class.getName()});
+        final Map<String, Long> bytes = new HashMap<>();
+        Pattern.compile("\\d+: +\\d+ +(\\d+) +(\\S+)")
+                .matcher(histogram.toString())
+                .results()
+                .forEach(row -> bytes.merge(
+                        row.group(2).replaceAll(".*Lambda.*", "lambdas"), Long.parseLong(row.group(1)), Long::sum));
+        bytes.put("direct memory", StateMemory.limitBytes() - StateMemory.freeBytes());
+        return bytes;
+    }
+
+    private static final class Stateless implements StateMachine {
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            response.length(Long.BYTES);
+        }
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void close() {}
+    }
+}
