@@ -4,6 +4,8 @@ import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.SessionEnd;
+import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -13,7 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Counts commands and timers, and answers with the count. The command {@link #TIMER} also sets a timer. */
-final class CountingMachine implements TimedStateMachine {
+final class CountingMachine implements TimedStateMachine, SessionStateMachine {
     static final byte[] ADD = {0};
     static final byte[] TIMER = {1};
 
@@ -30,6 +32,12 @@ final class CountingMachine implements TimedStateMachine {
     public void useTimers(final Timers own) {
         timers = own;
     }
+
+    @Override
+    public void onSessionOpened(final long sessionId) {}
+
+    @Override
+    public void onSessionClosed(final long sessionId, final SessionEnd reason) {}
 
     @Override
     public void onTimer(final long timerId, final long expiryMs) {

@@ -6,10 +6,16 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.JournaledMachine;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.GroupClient;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.disk.FileDisk;
+import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
+import io.balsa.tls.TlsMode;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Properties;
@@ -133,6 +139,65 @@ class RaftHostTest extends CountingHosts {
         assertThat(hosts.leader(7).status().members())
                 .extracting(Member::nodeId)
                 .containsExactly(1, 4);
+    }
+
+    @Thorough
+    @Test
+    void shouldServeGroupsOverTls() {
+        final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
+        start(2, config -> config.set(NodeSetting.HOST_LOOPS, 2)
+                .tls(authority.node(TlsMode.REQUIRED, 45, config.build().nodeId())));
+        hosts.create(IntStream.range(0, 4), 1, 2);
+
+        assertThat(addToAll(1)).containsOnly(1L);
+        assertThat(addToAll(2)).containsOnly(2L);
+        try (GroupClient client = GroupClient.open(ClientConfig.builder()
+                .members(hosts.clientAddresses())
+                .tls(authority.client(TlsMode.REQUIRED))
+                .build())) {
+            assertThat(countOf(client.group(3).commandAsync(ADD))).isEqualTo(3);
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepAndDeleteStatesOnDisk() {
+        hosts = new TestHosts(
+                directory,
+                1,
+                (hostId, groupId) -> new JournaledMachine<>(new CountingMachine(), new FileDisk()),
+                config -> config);
+        hosts.create(IntStream.range(0, 3), 1);
+        addToAll(1);
+
+        await(hosts.host(1).remove(1));
+        hosts.kill(1);
+        hosts.start(1);
+
+        assertThat(addToAll(1)).containsExactly(2L, 2L);
+        assertThat(directory.resolve("host-1/groups").toFile().list()).containsExactlyInAnyOrder("0", "2");
+    }
+
+    @Thorough
+    @Test
+    void shouldNotLetJoinedReplicasFoundTheGroupAgain() {
+        start(2, config -> config.set(NodeSetting.TICK_MS, 5));
+        hosts.create(IntStream.of(1), 1, 2);
+        add(1, 1);
+        List.of(hosts.host(1).remove(1), hosts.host(2).remove(1)).forEach(TestHosts::await);
+
+        for (final int hostId : new int[] {1, 2}) {
+            await(hosts.host(hostId).join(1, 1, 2));
+            await(hosts.host(hostId).join(2, 1, 2));
+        }
+        // Three elections in a row leave enough time for one.
+        for (int groupId = 3; groupId < 6; groupId++) {
+            hosts.create(IntStream.of(groupId), 1, 2);
+            add(1, groupId);
+        }
+
+        assertThat(hosts.host(1).group(1).status().lastIndex()).isZero();
+        assertThat(hosts.host(1).group(2).status().lastIndex()).isZero();
     }
 
     private void move(final int from, final int to) {

@@ -37,7 +37,7 @@ public final class Allocation {
     /** Returns a counter for the threads through which commands pass, in all running nodes. The other threads do periodic work on files. */
     public static LongSupplier ofCommitThreads() {
         final long[] ids = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().matches("balsa-(sync-|apply-)?[0-9]+"))
+                .filter(thread -> thread.getName().matches("balsa-(sync-|apply-|loop[0-9]+-)?[0-9]+"))
                 .mapToLong(Thread::getId)
                 .toArray();
         if (ids.length == 0) {

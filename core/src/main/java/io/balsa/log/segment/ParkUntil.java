@@ -16,12 +16,14 @@ public final class ParkUntil implements IdleStrategy {
     /** Usual interval at which a parked thread does periodic work, and checks whether the agent was closed. */
     public static final long USUAL_NS = 100_000_000L;
 
+    private static final long ENDING_NS = 2_000_000L;
     private static final long RESTING_NS = 1_000_000_000L;
 
     private final BooleanSupplier hasWork;
     private final LongSupplier intervalNs;
     private volatile @Nullable Thread parked;
     private volatile boolean isResting;
+    private volatile boolean isEnding;
 
     ParkUntil(final BooleanSupplier hasWork) {
         this(hasWork, () -> USUAL_NS);
@@ -36,6 +38,12 @@ public final class ParkUntil implements IdleStrategy {
     /** Sets whether the node is idle. The thread then parks for a second at a time, but {@link #wake} still wakes it at once. */
     public void rest(final boolean isIdle) {
         isResting = isIdle;
+        wake();
+    }
+
+    /** Makes the thread notice quickly that its agent is closed. A host closes its threads one after the other. */
+    public void prepareToEnd() {
+        isEnding = true;
         wake();
     }
 
@@ -58,7 +66,7 @@ public final class ParkUntil implements IdleStrategy {
     public void idle() {
         parked = Thread.currentThread();
         if (!hasWork.getAsBoolean()) {
-            LockSupport.parkNanos(this, isResting ? RESTING_NS : intervalNs.getAsLong());
+            LockSupport.parkNanos(this, isEnding ? ENDING_NS : isResting ? RESTING_NS : intervalNs.getAsLong());
         }
         parked = null;
     }

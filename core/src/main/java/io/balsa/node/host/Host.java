@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
@@ -172,6 +173,17 @@ public final class Host implements AutoCloseable {
                 environment.clock(),
                 parts.apply()::queryCount,
                 parts.raft()::isLeader);
+    }
+
+    void prepareThreadsToEnd() {
+        Stream.of(diskWorker(), watchWorker(), groupWorker)
+                .filter(Objects::nonNull)
+                .forEach(worker -> worker.idleStrategy().prepareToEnd());
+        applyThreads().forEach(thread -> thread.idleStrategy().prepareToEnd());
+        for (final Loop loop : loops) {
+            loop.syncAgent().idleStrategy().prepareToEnd();
+            loop.segmentAgent().idleStrategy().prepareToEnd();
+        }
     }
 
     /** Closes all parts, newest first. The log is synced before it is closed, unless it has failed. */

@@ -220,6 +220,7 @@ public final class HostRunner implements AutoCloseable {
         if (dutyCycle != null && failure.get() == null) {
             depart();
         }
+        host.prepareThreadsToEnd();
         for (int i = jobs.size() - 1; i >= 0; i--) {
             HostThreads.stop(jobs.get(i).runner(), jobs.get(i).timeoutMs());
         }

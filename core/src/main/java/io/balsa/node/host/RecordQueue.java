@@ -11,12 +11,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread at a time.
  */
 final class RecordQueue {
-    private static final UnsafeBuffer NONE = new UnsafeBuffer(0, 0);
     /** Length and type. */
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     private final BufferPool pool;
-    private UnsafeBuffer buffer = NONE;
+    private UnsafeBuffer buffer = BufferPool.NONE;
     private int head;
     private int tail;
 
@@ -81,7 +80,7 @@ final class RecordQueue {
 
     void clear() {
         pool.release(buffer);
-        buffer = NONE;
+        buffer = BufferPool.NONE;
         head = 0;
         tail = 0;
     }

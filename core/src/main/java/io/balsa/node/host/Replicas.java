@@ -82,7 +82,7 @@ final class Replicas implements ReplicaTable {
 
     void remove(final int groupId) {
         final Slot slot = slots.remove(groupId);
-        ticks.cancelAlarm(slot);
+        ticks.remove(slot);
         slot.stop();
     }
 
@@ -195,7 +195,8 @@ final class Replicas implements ReplicaTable {
         for (Slot slot = ticks.nextDue(); slot != null; slot = ticks.nextDue()) {
             ready.add(slot);
             try {
-                ticks.visit(slot, nowNs, missedTicks);
+                final long counted = ticks.countedTicks(slot);
+                slot.replica().tick(nowNs, counted, ticks.visit(slot) - counted + missedTicks);
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
             }
@@ -244,15 +245,20 @@ final class Replicas implements ReplicaTable {
     void endTurns(final long nowNs, final LogSyncAgent sync) {
         for (int i = 0; i < submitted; i++) {
             final Slot slot = ready.get(i);
-            if (slot.isRunning()) {
-                slot.replica().publish();
-                slot.replica().parts().status().update(sync);
-                slot.hasWorked |= slot == sole;
-                ticks.schedule(
-                        slot,
-                        slot == sole || slot.hasRequests()
-                                ? 0
-                                : slot.replica().rest().restTicks(nowNs));
+            try {
+                if (slot.isRunning()) {
+                    final Replica replica = slot.replica();
+                    replica.publish();
+                    replica.parts().status().update(sync);
+                    slot.hasWorked |= slot == sole;
+                    ticks.schedule(
+                            slot,
+                            slot == sole || slot.hasRequests()
+                                    ? 0
+                                    : replica.rest().restTicks(nowNs));
+                }
+            } catch (final RuntimeException | Error e) {
+                fail(slot, e);
             }
         }
         ready.endCycle(applied);

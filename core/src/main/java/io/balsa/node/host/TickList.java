@@ -53,7 +53,12 @@ final class TickList {
         }
     }
 
-    void cancelAlarm(final Slot slot) {
+    void remove(final Slot slot) {
+        slot.isAwake = false;
+        cancelAlarm(slot);
+    }
+
+    private void cancelAlarm(final Slot slot) {
         if (slot.alarmTick != NEVER) {
             alarms.remove(slot);
             slot.alarmTick = NEVER;
@@ -92,7 +97,7 @@ final class TickList {
         while (visitsLeft > 0) {
             visitsLeft--;
             final Slot slot = awake.remove();
-            slot.isQueued = slot.isAwake && slot.isRunning();
+            slot.isQueued = slot.isAwake;
             if (slot.isQueued) {
                 awake.add(slot);
                 return slot;
@@ -101,12 +106,16 @@ final class TickList {
         return null;
     }
 
-    /** Runs the ticks that have passed since the last visit. */
-    void visit(final Slot slot, final long nowNs, final long missedTicks) {
+    /** Returns the ticks that were due since the last visit, and since the last input. Call this before {@link #visit}. */
+    long countedTicks(final Slot slot) {
+        return Math.max(1, Math.min(longestGapTicks, tick - Math.max(slot.visitTick, slot.inputTick)));
+    }
+
+    /** Records a visit, and returns all ticks since the last one. */
+    long visit(final Slot slot) {
         final long passed = tick - slot.visitTick;
-        final long counted = Math.max(1, Math.min(longestGapTicks, Math.min(passed, tick - slot.inputTick)));
         slot.visitTick = tick;
-        slot.replica().tick(nowNs, counted, passed - counted + missedTicks);
+        return passed;
     }
 
     int awakeCount() {

@@ -1,0 +1,188 @@
+package io.balsa.node;
+
+import static io.balsa.node.CountingMachine.ADD;
+import static io.balsa.node.CountingMachine.countOf;
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.statemachine.ApplyException;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.LangUtil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One group is bad. The other shares its loop and its client connection. */
+class GroupIsolationTest extends CountingHosts {
+    private static final int BAD = 1;
+    private static final int GOOD = 3;
+
+    private void startAlone(final UnaryOperator<NodeConfig.Builder> settings) {
+        start(1, config -> settings.apply(config.set(NodeSetting.ELECTION_TICKS, 10)));
+        hosts.create(IntStream.of(BAD, GOOD), 1);
+        addToAll(1);
+    }
+
+    private void assertGoodGroupWorks() {
+        final long count = add(1, GOOD);
+        assertThat(add(1, GOOD)).isEqualTo(count + 1);
+        assertThat(countOf(hosts.host(1).group(GOOD).query(ADD))).isEqualTo(count + 1);
+    }
+
+    /** Runs a check while the bad group is inside a command. */
+    private void whileBlocked(final Runnable check) {
+        final CompletableFuture<Void> entered = new CompletableFuture<>();
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        machine(1, BAD).beforeApply = () -> {
+            entered.complete(null);
+            released.join();
+        };
+        try {
+            final CompletableFuture<byte[]> unused = hosts.host(1).group(BAD).submit(ADD);
+            await(entered);
+            check.run();
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldShedAFloodAndStillApplyEachCommandOnce(final int loops) {
+        startAlone(config -> config.set(NodeSetting.HOST_LOOPS, loops)
+                .set(NodeSetting.APPLY_THREAD, 1)
+                .set(NodeSetting.MAX_COMMAND_BYTES, 4096)
+                .set(NodeSetting.INGRESS_RING_BYTES, 64 << 10));
+        final GroupLoad flood = new GroupLoad(1000);
+
+        whileBlocked(() -> {
+            flood.offer(hosts.host(1).group(BAD).client(), 300);
+            await("a full queue", () -> hosts.metric(1, "balsa_channels_shed_total") > 0);
+            assertGoodGroupWorks();
+        });
+
+        assertThat(flood.finish() + 3).isEqualTo(add(1, BAD));
+    }
+
+    @Thorough
+    @Test
+    void shouldServeOthersWhenAGroupHasNoMajority() {
+        start(2, config -> config.set(NodeSetting.UNCOMMITTED_MAX, 4).set(NodeSetting.ELECTION_TICKS, 80));
+        hosts.create(IntStream.of(BAD), 1, 2);
+        hosts.create(IntStream.of(GOOD), 1);
+        await(hosts.leader(BAD).transferLeadership(1));
+        addToAll(1);
+        final GroupLoad stuck = new GroupLoad(8);
+
+        hosts.kill(2);
+        stuck.offer(hosts.host(1).group(BAD).client(), 50);
+
+        assertGoodGroupWorks();
+        assertThat(machine(1, BAD).count).isOne();
+        hosts.start(2);
+        assertThat(stuck.finish() + 2).isEqualTo(add(1, BAD));
+    }
+
+    @Test
+    void shouldMoveASlowStateMachineOutOfTheLoop() {
+        startAlone(config -> config);
+        machine(1, BAD).beforeApply = () -> LockSupport.parkNanos(3_000_000);
+        final GroupLoad slow = new GroupLoad(8);
+
+        slow.offer(hosts.host(1).group(BAD).client(), 20);
+
+        assertThat(slow.finish() + 1).isEqualTo(machine(1, BAD).count);
+        whileBlocked(this::assertGoodGroupWorks);
+    }
+
+    @Test
+    void shouldCloseARemovedStateMachineOnlyAfterItsCall() {
+        startAlone(config -> config.set(NodeSetting.APPLY_THREAD, 1));
+        final List<CompletableFuture<Void>> removal = new ArrayList<>();
+
+        whileBlocked(() -> {
+            removal.add(hosts.host(1).remove(BAD));
+            await(hosts.host(1).remove(GOOD));
+            assertThat(machine(1, BAD).isClosed).isFalse();
+        });
+
+        await(removal.get(0));
+        assertThat(machine(1, BAD).isClosed).isTrue();
+    }
+
+    static Stream<Arguments> errors() {
+        return Stream.of(
+                Arguments.of(0, new ApplyException("planted", new IOException())),
+                Arguments.of(0, new OutOfMemoryError("planted")),
+                Arguments.of(1, new InternalError("planted")));
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @MethodSource("errors")
+    void shouldStopOnlyTheReplicaThatThrows(final int applyThread, final Throwable error) {
+        startAlone(config -> config.set(NodeSetting.APPLY_THREAD, applyThread));
+        final RaftGroup bad = hosts.host(1).group(BAD);
+        machine(1, BAD).beforeApply = () -> LangUtil.rethrowUnchecked(error);
+
+        final CompletableFuture<byte[]> unused = bad.submit(ADD);
+        await("the failure", () -> bad.failure() != null);
+
+        assertGoodGroupWorks();
+        assertThat(bad.failure()).hasStackTraceContaining("planted");
+        assertThatThrownBy(() -> await(bad.transferLeadership(1))).hasCauseInstanceOf(ChangeException.class);
+        assertThat(hosts.metric(1, "balsa_groups_failed")).isOne();
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(add(1, BAD)).isEqualTo(3);
+    }
+
+    @Thorough
+    @Test
+    void shouldRebuildAFailedLeaderFromTheOtherMembers() {
+        start(3, config -> config.set(NodeSetting.HOST_LOOPS, 2));
+        hosts.create(IntStream.of(BAD), 1, 2, 3);
+        await(hosts.leader(BAD).transferLeadership(1));
+        machine(1, BAD).beforeApply = () -> {
+            throw new ApplyException("planted", new IOException());
+        };
+
+        assertThat(add(1, BAD)).isOne();
+        await("the failure", () -> hosts.host(1).group(BAD).failure() != null);
+        await(hosts.host(1).remove(BAD));
+        await(hosts.host(1).join(BAD, 1, 2, 3));
+
+        await("the state", () -> machine(1, BAD).count == 1);
+    }
+
+    @Test
+    void shouldStartWithoutAGroupWhoseStateMachineCannotBeCreated() {
+        startAlone(config -> config);
+        hosts.stop(1);
+        beforeMachine = groupId -> {
+            if (groupId != GOOD) {
+                throw new IllegalStateException("planted");
+            }
+        };
+
+        final RaftHost host = hosts.start(1);
+
+        assertGoodGroupWorks();
+        assertThat(host.group(BAD).failure()).hasMessage("planted");
+        assertThatThrownBy(() -> await(host.create(9, 1))).hasRootCauseMessage("planted");
+        await(host.remove(BAD));
+        assertThat(host.groups()).containsExactly(GOOD);
+    }
+}

@@ -1,0 +1,72 @@
+package io.balsa.node;
+
+import static io.balsa.node.TestHosts.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.testing.Allocation;
+import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What must not grow with the number of groups. */
+@Thorough
+class ManyGroupsTest extends CountingHosts {
+    @ParameterizedTest
+    @CsvSource({"1,0", "2,1"})
+    void shouldAllocateNoMemoryInSteadyState(final int loops, final int applyThread) throws Exception {
+        start(2, config -> config.set(NodeSetting.HOST_LOOPS, loops)
+                .set(NodeSetting.APPLY_THREAD, applyThread)
+                .set(NodeSetting.SEGMENT_BYTES, 16 << 20));
+        hosts.create(IntStream.range(0, 50), 1, 2);
+        addToAll(1);
+        final GroupLoad load = new GroupLoad(16);
+        final Allocation.Round round = () -> {
+            for (int i = 0; i < 4; i++) {
+                IntStream.range(0, 50)
+                        .forEach(groupId ->
+                                load.offer(hosts.host(1).group(groupId).client(), 2));
+                load.finish();
+            }
+        };
+
+        assertThat(Allocation.leastBytesPerRound(Allocation.ofCommitThreads(), round))
+                .isZero();
+    }
+
+    @Test
+    void shouldKeepMetricsPagesAndEventsShort() throws IOException {
+        final int port = Ports.free();
+        start(1, config -> config.set(NodeSetting.MONITORING_PORT, port).set(NodeSetting.HOST_LOOPS, 2));
+        final long lines = get(port, "/metrics").lines().count();
+        await(hosts.host(1).join(1000, 1, 2));
+        assertThat(get(port, "/readyz")).contains(" 503 ", "without leader=1");
+        assertThat(get(port, "/livez")).contains(" 200 ");
+
+        hosts.create(IntStream.range(0, 400), 1);
+        await("all leaders", () -> hosts.metric(1, "balsa_groups_led") == 400);
+        add(1, 1);
+        await(hosts.host(1).remove(1));
+
+        assertThat(get(port, "/metrics").lines().count()).isEqualTo(lines);
+        assertThat(get(port, "/readyz")).contains(" 200 ", "groups=400, without leader=1");
+        assertThat(hosts.metric(1, "balsa_commands_total")).isOne();
+        assertThat(hosts.metric(1, "balsa_group_elections_won_total")).isEqualTo(400);
+        hosts.stop(1);
+        assertThat(events.linesWith(""))
+                .hasSizeLessThan(100)
+                .anyMatch(line -> line.contains("more events of this kind"));
+    }
+
+    private static String get(final int port, final String path) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+}

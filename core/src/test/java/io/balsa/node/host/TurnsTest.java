@@ -1,0 +1,119 @@
+package io.balsa.node.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.node.events.GroupEvents;
+import io.balsa.pool.BufferPool;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TurnsTest {
+    private static final int ELECTION_TICKS = 40;
+
+    private final ReadyList ready = new ReadyList(() -> {});
+    private final TickList ticks = new TickList(ELECTION_TICKS);
+    private final GroupEvents events = new GroupEvents();
+
+    private List<Slot> slots(final int count) {
+        return Stream.generate(() -> new Slot(ready, ticks, events))
+                .limit(count)
+                .toList();
+    }
+
+    private List<Slot> tick() {
+        ticks.beginTick(0);
+        return Stream.generate(ticks::nextDue).takeWhile(Objects::nonNull).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 129, 5000})
+    void shouldVisitAwakeReplicasInTimeAndCountNoTickBeforeAnInput(final int count) {
+        final Random random = new Random(count);
+        final List<Slot> slots = slots(count);
+        final Map<Slot, Long> allowed = new HashMap<>();
+        slots.forEach(slot -> ticks.schedule(slot, 0));
+        long longestGap = 0;
+
+        for (int round = 0; round < 60; round++) {
+            for (final Slot slot : slots) {
+                if (random.nextInt(8) == 0) {
+                    slot.markReady();
+                    allowed.remove(slot);
+                }
+                allowed.merge(slot, 1L, Long::sum);
+            }
+            final List<Slot> due = tick();
+            assertThat(due).hasSizeLessThanOrEqualTo(Math.max(128, count / 10));
+            for (final Slot slot : due) {
+                assertThat(ticks.countedTicks(slot)).isBetween(1L, allowed.remove(slot));
+                longestGap = Math.max(longestGap, ticks.visit(slot));
+                ticks.schedule(slot, round > 30 ? TickList.NEVER : 0);
+            }
+        }
+
+        assertThat(longestGap).isLessThan(ELECTION_TICKS / 2);
+        assertThat(ticks.quietTicks()).isEqualTo(TickList.NEVER);
+    }
+
+    @Test
+    void shouldVisitARestingReplicaAtItsEarliestAlarm() {
+        final List<Slot> slots = slots(2);
+        for (final long restTicks : new long[] {9, 2, 5}) {
+            slots.forEach(slot -> ticks.schedule(slot, restTicks));
+        }
+        ticks.remove(slots.get(1));
+
+        assertThat(ticks.quietTicks()).isEqualTo(2);
+        assertThat(List.of(tick(), tick(), tick())).containsExactly(List.of(), List.of(), slots.subList(0, 1));
+    }
+
+    @Test
+    void shouldServeFirstTheReplicasForWhichNoTimeWasLeft() {
+        final List<Slot> slots = slots(3);
+        slots.forEach(Slot::markReady);
+        slots.get(0).wakeUp();
+        slots.get(0).wakeUp();
+
+        ready.endCycle(2);
+        ready.takeInWoken();
+
+        assertThat(IntStream.range(0, ready.size()).mapToObj(ready::get)).containsExactly(slots.get(2), slots.get(0));
+    }
+
+    @Test
+    void shouldKeepWaitingRecordsInOrderAndReturnTheirMemory() {
+        final Random random = new Random(1);
+        final BufferPool pool = new BufferPool(1);
+        final RecordQueue queue = new RecordQueue(pool);
+        final Queue<byte[]> model = new ArrayDeque<>();
+
+        for (int step = 0; step < 2000 || !model.isEmpty(); step++) {
+            if (step < 2000 && (model.isEmpty() || random.nextBoolean())) {
+                final byte[] record = new byte[random.nextInt(600)];
+                random.nextBytes(record);
+                model.add(record);
+                queue.add(Arrays.hashCode(record), new UnsafeBuffer(record), 0, record.length);
+            } else {
+                final byte[] record = new byte[queue.firstLength()];
+                queue.buffer().getBytes(queue.firstOffset(), record);
+                assertThat(record).isEqualTo(model.remove());
+                assertThat(queue.firstType()).isEqualTo(Arrays.hashCode(record));
+                queue.removeFirst();
+            }
+        }
+
+        assertThat(pool.isExhausted()).isFalse();
+    }
+}
