@@ -314,6 +314,15 @@ final class Leader {
         reads.onPeerRequest(peerId, readId, unanimous);
     }
 
+    /** See {@link Raft#onRejoinRequest}. */
+    void onRejoinRequest(final int peerId, final long readId) {
+        onReadRequest(peerId, readId, true);
+        // An entry that is not applied here may already have made the peer a voter for other members.
+        if (!tracker.membership().isVoter(peerId) && state.memberships().newest() == 0) {
+            reads.onPeerRequest(peerId, readId, false);
+        }
+    }
+
     // ---- Output
 
     /**

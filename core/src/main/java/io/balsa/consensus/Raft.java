@@ -546,6 +546,20 @@ public class Raft {
         }
     }
 
+    /**
+     * Like a unanimous {@link #onReadRequest}, but a majority is enough if the sender is a learner. Otherwise a host that once had a replica could
+     * never replace a voter that is down.
+     *
+     * <p>Such a learner is as safe as a new node. No quorum counts what it has forgotten, and the voters commit its promotion without it.
+     *
+     * @hidden only a host with many groups uses it
+     */
+    public void onRejoinRequest(final int from, final long term, final long readId) {
+        if (roles.isLeaderFor(from, term)) {
+            roles.leader().onRejoinRequest(from, readId);
+        }
+    }
+
     /** Handles the confirmation of this follower's reads up to {@code readId}. They can be executed after {@code index} is applied. */
     public void onReadReply(final int from, final long term, final long readId, final long index) {
         if (origins().mayFollow(from, term, 0, 0) && roles.hearLeader(from, term)) {

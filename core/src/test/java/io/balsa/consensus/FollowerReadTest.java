@@ -332,6 +332,28 @@ class FollowerReadTest {
         assertThat(leader.drain("read")).containsExactly("read-reply to=2 term=1 read=5 index=1");
     }
 
+    /** Node 3 is down. */
+    @ParameterizedTest
+    @ValueSource(strings = {"learner", "being promoted", "voter"})
+    void shouldLetOnlyALearnerRejoinWithAMajority(final String role) {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(5);
+        if (!role.equals("voter")) {
+            leader.change(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 5));
+        }
+        if (role.equals("being promoted")) {
+            assertThat(leader.raft().proposeMembership(MembershipChange.of(MembershipChange.Operation.ADD_VOTER, 5), 8))
+                    .isPositive();
+        }
+        leader.raft().onRejoinRequest(5, 1, 70);
+        leader.drain();
+        leader.raft().onHeartbeatReply(2, 1, 1);
+        assertThat(leader.drain("read")).isEmpty();
+
+        leader.raft().onHeartbeatReply(4, 1, 1);
+
+        assertThat(leader.drain("read")).hasSize(role.equals("learner") ? 1 : 0);
+    }
+
     /** Node 2 first runs with an empty directory, and then restarts with its intact directory. Node 3 is down. */
     @Test
     void shouldConfirmAnOrdinaryReadWhenAnEarlierRequestWaitsForAllVoters() {
