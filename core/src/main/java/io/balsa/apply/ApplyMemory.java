@@ -1,6 +1,7 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.CallScratch;
+import io.balsa.codec.SessionOpenPayload;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateMemory;
 import org.agrona.BitUtil;
@@ -22,6 +23,7 @@ public final class ApplyMemory {
     final BufferPool lateAnswers;
     private final BufferPool queries;
     private final CallScratch scratch;
+    private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
 
     /**
      * Creates the scratch and empty pools.
@@ -46,6 +48,11 @@ public final class ApplyMemory {
     /** Creates a queue for the queries of one group. */
     public ReadQueue newReadQueue(final int capacityBytes, final int maxQueryLength) {
         return new ReadQueue(capacityBytes, maxQueryLength, hasGroups ? queries : null);
+    }
+
+    /** Returns a buffer in which the loop builds an entry that is no longer than the opening of a session. */
+    public UnsafeBuffer shortEntry() {
+        return shortEntry;
     }
 
     /** Returns the scratch for calls on the loop. */

@@ -13,8 +13,6 @@ import io.balsa.statemachine.UnknownVersionException;
  */
 final class CommandVersion {
     private final int newest;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final VersionEntryDecoder entry = new VersionEntryDecoder();
     private int inForce;
 
     /** @param newest newest version that the state machine can apply */
@@ -36,7 +34,8 @@ final class CommandVersion {
      */
     void onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, VersionEntryDecoder.BLOCK_LENGTH);
-        final int version = entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
+        final int version = new VersionEntryDecoder()
+                .wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), new MessageHeaderDecoder())
                 .commandVersion();
         check(version);
         inForce = Math.max(inForce, version);

@@ -37,7 +37,7 @@ final class HashPace {
     private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
 
     /** Element n is the time when the node last reached a checkpoint whose number is a multiple of 2^n. */
-    private final long[] passedNs = new long[Long.SIZE];
+    private long[] passedNs = {};
     /** Number of elements of {@code passedNs} that are set. */
     private int passedCount;
 
@@ -78,6 +78,7 @@ final class HashPace {
             reportTooSlow();
             return false;
         }
+        reserve();
         startNs = clock.nanoTime();
         final int level = Long.numberOfTrailingZeros(number);
         final boolean isDue = level >= passedCount || startNs - passedNs[level] >= REST_FACTOR * expectedNs;
@@ -93,6 +94,13 @@ final class HashPace {
         final long tookNs = clock.nanoTime() - startNs;
         expectedNs = tookNs > FAR_FACTOR * limitNs ? tookNs : Math.min(lastNs, tookNs);
         lastNs = tookNs;
+    }
+
+    /** See {@link StateHashes#reserve}. */
+    void reserve() {
+        if (passedNs.length == 0) {
+            passedNs = new long[Long.SIZE];
+        }
     }
 
     private void reportTooSlow() {

@@ -107,6 +107,7 @@ public final class StateHashes {
         if (indexes.length == 0) {
             indexes = new long[KEPT];
             hashes = new long[KEPT];
+            pace.reserve();
         }
     }
 

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the live objects and the direct memory of three hosts, before and after they get many groups. */
 class ReplicaFootprintTest {
-    private static final int GROUPS = 500;
+    private static final int GROUPS = 400;
     private static final int HOSTS = 3;
-    private static final long MOST_IDLE_BYTES = 16 << 10;
-    private static final long MOST_USED_BYTES = 17 << 10;
+    private static final long MOST_IDLE_BYTES = 14 << 10;
+    private static final long MOST_USED_BYTES = 15 << 10;
 
     @TempDir
     private Path root;

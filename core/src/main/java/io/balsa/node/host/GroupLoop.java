@@ -19,12 +19,14 @@ import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.PeerRouter;
 import io.balsa.node.settings.PartSettings;
+import io.balsa.node.snapshot.SnapshotThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,13 @@ final class GroupLoop implements Chores, Executor {
         tasks = new TaskQueue(bell::ring);
         log = host.closing(HostFiles.openLoop(host.environment(), config, directory, number, bell::onSynced));
         loop = host.addLoop(bell, log);
+        final LongSupplier freeBytes = host.environment().disk().freeBytes(config.dataDirectory());
+        final SnapshotThread snapshots = loop.services().snapshots();
+        // Without room for a snapshot, the log could never become shorter again.
+        log.files()
+                .limitNewFiles(() -> snapshots.reservedBytes() == 0
+                        ? Long.MAX_VALUE
+                        : freeBytes.getAsLong() - snapshots.reservedBytes());
         router = new PeerRouter(
                 config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters());
     }

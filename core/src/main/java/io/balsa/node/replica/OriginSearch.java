@@ -28,7 +28,6 @@ final class OriginSearch {
     private final LogOrigin own;
     private final PeerOrigins peers;
     private final boolean mayBegin;
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[TermStart.LENGTH]);
 
     /** @param mayBegin whether this node, as leader, may create the origin (the log's random id) */
     OriginSearch(
@@ -87,6 +86,7 @@ final class OriginSearch {
     private void begin() {
         final long index = raft.propose(1);
         if (index > 0) {
+            final UnsafeBuffer payload = new UnsafeBuffer(new byte[TermStart.LENGTH]);
             log.append(index, raft.term(), EntryType.NO_OP, payload, 0, own.begin(index, raft.term(), payload));
         }
     }

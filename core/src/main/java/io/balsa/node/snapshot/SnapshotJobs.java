@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ final class SnapshotJobs {
     private long workedNs;
     private volatile boolean isUnderWay;
     private volatile boolean lacksRoom;
+    private volatile @Nullable Throwable failure;
     private volatile boolean isClosing;
     private volatile boolean isClosed;
 
@@ -112,6 +114,14 @@ final class SnapshotJobs {
         return Math.max(thread.policy.mostLogBytes(), stale == null ? 0 : stale.stateBytes());
     }
 
+    /** Throws an error of this replica's jobs, so that it stops only this replica. */
+    void throwFailure() {
+        final Throwable thrown = failure;
+        if (thrown != null) {
+            LangUtil.rethrowUnchecked(thrown);
+        }
+    }
+
     boolean takeSnapshotDue() {
         return stale != null && stale.takeSnapshotDue();
     }
@@ -168,6 +178,20 @@ final class SnapshotJobs {
     }
 
     int doWork() {
+        try {
+            return step();
+        } catch (final RuntimeException | Error e) {
+            if (!thread.hasGroups) {
+                throw e;
+            }
+            failure = e;
+            isClosing = true;
+            wakeReplica.run();
+            return isClosed ? 0 : 1;
+        }
+    }
+
+    private int step() {
         if (isClosing) {
             close();
             wakeReplica.run();

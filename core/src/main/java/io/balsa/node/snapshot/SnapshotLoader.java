@@ -2,7 +2,6 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.snapshot.SnapshotReader;
-import io.balsa.statemachine.ApplyException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -46,10 +45,6 @@ final class SnapshotLoader implements Agent {
         }
         try (snapshot) {
             apply.restore(snapshot);
-        } catch (final ApplyException e) {
-            // The agent has stored the failure, and throws it in the replica's next turn. Other replicas continue.
-            onLoaded.run();
-            return 1;
         }
         onLoaded.run();
         return 1;

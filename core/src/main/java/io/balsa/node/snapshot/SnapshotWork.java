@@ -127,6 +127,7 @@ public final class SnapshotWork {
 
     /** Does the part of the snapshot work that runs on the consensus thread. */
     public int doWork() {
+        jobs.throwFailure();
         if (jobs.takeSnapshotDue()) {
             keeper.want(0);
         }
@@ -143,12 +144,12 @@ public final class SnapshotWork {
      * for another call. After the first call, no other method may be called.
      */
     public boolean tryClose() {
-        keeper.close();
-        exchange.close();
         requests.close();
         if (!jobs.tryClose()) {
             return false;
         }
+        keeper.close();
+        exchange.close();
         jobs.in.clear();
         jobs.out.clear();
         return true;

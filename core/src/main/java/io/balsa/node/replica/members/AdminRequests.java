@@ -41,7 +41,7 @@ public final class AdminRequests {
     private final Newcomers newcomers;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     /** Leadership transfers in progress, in the order in which the consensus core will end them. */
-    private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
+    private final ArrayDeque<Transfer> transfers = new ArrayDeque<>(0);
 
     private volatile boolean closed;
 

@@ -54,7 +54,6 @@ public final class MembershipRequests {
     private final IntPredicate isTooOld;
     private final ZoneRule zoneRule;
     private final WitnessRule witnessRule;
-    private final MembershipCodec codec = new MembershipCodec();
     private final List<Change> changes = new ArrayList<>();
     private final List<VoterAdmission> admissions = new ArrayList<>();
     private final int electionTicks;
@@ -315,7 +314,7 @@ public final class MembershipRequests {
         if (index > 0) {
             final UnsafeBuffer payload = new UnsafeBuffer(new byte[length]);
             if (length > 0) {
-                codec.encode(change, payload, 0);
+                new MembershipCodec().encode(change, payload, 0);
             }
             log.append(index, raft.term(), EntryType.MEMBERSHIP, payload, 0, length);
         }

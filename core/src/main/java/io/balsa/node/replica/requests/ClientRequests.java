@@ -24,7 +24,6 @@ import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.snapshot.SnapshotRequests;
-import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -71,9 +70,6 @@ public final class ClientRequests implements IngressHandler {
     private final CommandOrder order = new CommandOrder();
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
-    private final UnsafeBuffer substitute =
-            new UnsafeBuffer(new byte[CommandFrame.ENTRY_HEAD_LENGTH + StateGuard.MAX_SUBSTITUTE_LENGTH]);
-    private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
     private @Nullable UnsafeBuffer whyNoReads;
 
@@ -177,6 +173,7 @@ public final class ClientRequests implements IngressHandler {
             return true;
         }
         final int length = denial.substitute().capacity();
+        final UnsafeBuffer substitute = apply.memory().shortEntry();
         substitute.putBytes(0, buffer, offset, CommandFrame.ENTRY_HEAD_LENGTH);
         substitute.putBytes(CommandFrame.ENTRY_HEAD_LENGTH, denial.substitute(), 0, length);
         return take(connectionId, sessionId, sequence, substitute, 0, CommandFrame.ENTRY_HEAD_LENGTH + length);
@@ -240,6 +237,7 @@ public final class ClientRequests implements IngressHandler {
         if (features.isAllowed(Feature.RESPONSE_LIMIT)) {
             return append(EntryType.SESSION_OPEN, buffer, offset, length);
         }
+        final UnsafeBuffer sessionOpen = apply.memory().shortEntry();
         sessionOpen.putBytes(0, buffer, offset, length);
         final int limit = sessionOpen.getInt(RESPONSE_LIMIT_OFFSET, ByteOrder.LITTLE_ENDIAN);
         sessionOpen.putInt(RESPONSE_LIMIT_OFFSET, SessionOpenPayload.conditional(limit), ByteOrder.LITTLE_ENDIAN);
