@@ -31,7 +31,7 @@ final class ElectionTimer {
         draw();
     }
 
-    /** Returns the number of ticks so far, for tests. */
+    /** Returns the number of ticks so far. */
     long now() {
         return clock.now();
     }

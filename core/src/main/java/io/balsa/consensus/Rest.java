@@ -88,6 +88,17 @@ public final class Rest {
         return isDone;
     }
 
+    /**
+     * Returns how many ticks a node without a present leader only waits for its election timeout; 0 for any other node. As with
+     * {@link RaftStatus#quietTicks}, the owner may run these ticks later, but before the next input.
+     */
+    public long leaderlessTicks(final long presentMask) {
+        final ElectionTimer timer = roles.timer();
+        final int slot = tracker.slotOf(state.leaderId());
+        final boolean isLed = roles.isLeader() || (slot < 0 ? state.leaderId() != 0 : (presentMask >>> slot & 1) != 0);
+        return isLed ? 0 : Math.max(0, timer.dueAtTick() - timer.now() - 1);
+    }
+
     /** Handles {@link Output#sendRest}. It also counts as a heartbeat. */
     public void onRest(final int from, final long leaderTerm, final long index) {
         raft.onHeartbeat(from, leaderTerm, index, 0);

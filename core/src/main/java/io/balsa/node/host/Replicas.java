@@ -195,8 +195,7 @@ final class Replicas implements ReplicaTable {
         for (Slot slot = ticks.nextDue(); slot != null; slot = ticks.nextDue()) {
             ready.add(slot);
             try {
-                final long counted = ticks.countedTicks(slot);
-                slot.replica().tick(nowNs, counted, ticks.visit(slot) - counted + missedTicks);
+                slot.replica().tick(nowNs, missedTicks);
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
             }

@@ -32,8 +32,7 @@ final class Slot implements Schedule {
     // Fields of TickList
     boolean isAwake;
     boolean isQueued;
-    long visitTick;
-    long inputTick;
+
     long alarmTick = TickList.NEVER;
 
     Slot(final ReadyList ready, final TickList ticks, final GroupEvents events) {
@@ -87,12 +86,17 @@ final class Slot implements Schedule {
     @Override
     public void markReady() {
         events.enter(groupId);
-        ticks.onInput(this);
+
         ready.add(this);
     }
 
     @Override
     public void wakeUp() {
         ready.wakeUp(this);
+    }
+
+    @Override
+    public long ticks() {
+        return ticks.count();
     }
 }

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which replicas a tick of the host visits. A resting replica costs nothing until its alarm or its next input.
  *
- * <p>If many replicas are awake, each tick visits only a share of them, and a visit runs several ticks at once. Leases require that a
- * follower counts no tick that was due before its last input. So these ticks count as missed, like those of a pause.
+ * <p>If many replicas are awake, each tick visits only a share of them. Each core catches up with {@link #count} by itself.
  *
  * <p>Threading: the loop.
  */
@@ -34,8 +33,8 @@ final class TickList {
         longestGapTicks = LeadershipNotice.longestGapTicks(electionTicks);
     }
 
-    void onInput(final Slot slot) {
-        slot.inputTick = tick;
+    long count() {
+        return tick;
     }
 
     /** @param restTicks through how many ticks the replica rests: 0 if it is awake, {@link #NEVER} until its next input */
@@ -66,10 +65,7 @@ final class TickList {
     }
 
     private void wake(final Slot slot) {
-        if (!slot.isAwake) {
-            slot.isAwake = true;
-            slot.visitTick = tick;
-        }
+        slot.isAwake = true;
         if (!slot.isQueued) {
             slot.isQueued = true;
             awake.add(slot);
@@ -104,18 +100,6 @@ final class TickList {
             }
         }
         return null;
-    }
-
-    /** Returns the ticks that were due since the last visit, and since the last input. Call this before {@link #visit}. */
-    long countedTicks(final Slot slot) {
-        return Math.max(1, Math.min(longestGapTicks, tick - Math.max(slot.visitTick, slot.inputTick)));
-    }
-
-    /** Records a visit, and returns all ticks since the last one. */
-    long visit(final Slot slot) {
-        final long passed = tick - slot.visitTick;
-        slot.visitTick = tick;
-        return passed;
     }
 
     int awakeCount() {

@@ -154,6 +154,7 @@ public final class Replica {
 
     /** Takes the state back from the apply thread if that thread has finished its turn. Returns the amount of work. */
     public int takeInApplied() {
+        parts.tickCore();
         final int work = turns == null ? 0 : turns.takeBack();
         if (isStateTickOwed) {
             tickState();
@@ -180,6 +181,7 @@ public final class Replica {
 
     /** Handles the end of a sync. */
     public void onPersisted(final long sequence) {
+        parts.tickCore();
         raft.onPersisted(sequence);
         parts.schedule().markReady();
         stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
@@ -197,14 +199,10 @@ public final class Replica {
     /**
      * Handles a tick. A leader also runs the ticks that it missed. Otherwise its heartbeats would be late after a long cycle or a pause.
      * One call runs at most the ticks of one heartbeat interval.
-     *
-     * @param ticks number of ticks for the core, all due since its last input; the other parts count one
      */
-    public void tick(final long nowNs, final long ticks, final long missedTicks) {
+    public void tick(final long nowNs, final long missedTicks) {
         raft.onClock(nowNs);
-        for (long i = 0; i < ticks; i++) {
-            raft.tick();
-        }
+        parts.tickCore();
         final int untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
         for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
             raft.tick();

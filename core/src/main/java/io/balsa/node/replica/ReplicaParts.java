@@ -72,6 +72,9 @@ public final class ReplicaParts {
     private @Nullable PeerCodecs codecs;
     private @Nullable ReplicaLinks links;
 
+    /** The tick of the loop that the core has reached. */
+    private long coreTick;
+
     public ReplicaParts(
             final NodeConfig config,
             final GroupSeat seat,
@@ -144,11 +147,13 @@ public final class ReplicaParts {
 
     /** Adds the group to the router of a host with many groups. Returns the transport for its {@link Replica}, which removes it at its end. */
     public Transport attach(final PeerRouter router, final HostServices host) {
+        coreTick = schedule().ticks();
         codecs = router.codecs();
         links = router.add(
                 groupId(), newDispatcher(AnnouncementHandler.NONE, host.networkCounters()), new ReplicaLinks.Owner() {
                     @Override
                     public void markReady() {
+                        tickCore();
                         schedule().markReady();
                     }
 
@@ -159,6 +164,20 @@ public final class ReplicaParts {
                     }
                 });
         return peerOrigins.guard(links, groupId(), codecs());
+    }
+
+    /**
+     * Runs the ticks that the core has missed, because its loop visits it only now and then. Called before each input. Otherwise a message
+     * of the leader would seem older than it is, and this replica could vote during the leader's lease.
+     */
+    void tickCore() {
+        final long missed = schedule().ticks() - coreTick;
+        if (missed > 0) {
+            coreTick += missed;
+            for (long left = Math.min(missed, raft.status().config().maxElectionTicks()); left > 0; left--) {
+                raft.tick();
+            }
+        }
     }
 
     /** Returns null for the replica of a {@code RaftNode}, which has the connections to itself. */

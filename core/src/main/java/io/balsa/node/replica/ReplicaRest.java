@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Decides whether a replica has nothing to do, and through how many ticks it can then sleep.
  *
  * <p>On a host with many groups, a replica gets no ticks at all while its core {@linkplain Rest rests} and no other part waits for time.
- * Such a sleep begins only after a tick, so each part has seen the last input.
+ * Such a sleep begins only after a tick, so each part has seen the last input. A replica without a leader sleeps until its election timeout.
  *
  * <p>The sole replica of a {@code RaftNode} runs the ticks afterwards.
  * Heartbeats, elections, timers and leadership notices happen at the same tick as without sleep. Other work that counts ticks may be late
@@ -80,15 +80,21 @@ public final class ReplicaRest {
     public long restTicks(final long nowNs) {
         final ReplicaLinks links = Objects.requireNonNull(parts.links());
         final boolean isResting = parts.raft().rest().isResting();
+        final boolean isHeldUp = links.takeRefusal();
         long ticks = 0;
         if (hasTicked && isResting && isIdle() && leadership.isSteadyUntil(nowNs)) {
             final long timerMs = clock.untilTimerMs();
             ticks = Math.min(
                     parts.reports().quietTicks(),
                     timerMs == Long.MAX_VALUE ? timerMs : ticksWithin(Math.min(timerMs, LONGEST_TIMER_WAIT_MS)));
-        } else if (hasTicked && links.isAlone() && raft.role() == Role.PRE_CANDIDATE && isIdle()) {
-            // No election can succeed before a link opens.
-            ticks = Long.MAX_VALUE;
+        } else if (!isResting && !isHeldUp) {
+            final long leaderless = parts.raft().rest().leaderlessTicks(links.presentMask(raft.membership()));
+            if (leaderless > 0 && isIdle()) {
+                // No election can succeed before a link opens.
+                ticks = links.isAlone() && raft.role() == Role.PRE_CANDIDATE
+                        ? Long.MAX_VALUE
+                        : Math.min(leaderless, parts.reports().quietTicks());
+            }
         }
         hasTicked = false;
         parts.status().rest(isResting && ticks > 0 ? links.router().watchedAtNs() : null);

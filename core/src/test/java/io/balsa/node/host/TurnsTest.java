@@ -39,26 +39,20 @@ class TurnsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 129, 5000})
-    void shouldVisitAwakeReplicasInTimeAndCountNoTickBeforeAnInput(final int count) {
-        final Random random = new Random(count);
+    void shouldVisitAwakeReplicasInTime(final int count) {
+
         final List<Slot> slots = slots(count);
-        final Map<Slot, Long> allowed = new HashMap<>();
+        final Map<Slot, Long> visitedAt = new HashMap<>();
         slots.forEach(slot -> ticks.schedule(slot, 0));
         long longestGap = 0;
 
         for (int round = 0; round < 60; round++) {
-            for (final Slot slot : slots) {
-                if (random.nextInt(8) == 0) {
-                    slot.markReady();
-                    allowed.remove(slot);
-                }
-                allowed.merge(slot, 1L, Long::sum);
-            }
+
             final List<Slot> due = tick();
             assertThat(due).hasSizeLessThanOrEqualTo(Math.max(128, count / 10));
             for (final Slot slot : due) {
-                assertThat(ticks.countedTicks(slot)).isBetween(1L, allowed.remove(slot));
-                longestGap = Math.max(longestGap, ticks.visit(slot));
+                longestGap = Math.max(longestGap, slot.ticks() - visitedAt.getOrDefault(slot, 0L));
+                visitedAt.put(slot, slot.ticks());
                 ticks.schedule(slot, round > 30 ? TickList.NEVER : 0);
             }
         }

@@ -16,10 +16,12 @@ import io.balsa.network.Transport;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
@@ -45,10 +47,10 @@ public final class PeerRouter implements FrameHandler, Transport {
     private static final int TURNS_PER_CYCLE = 4;
 
     /**
-     * Pre-vote requests of a loop per tick. Too many elections at once would delay each other beyond their timeouts, and start again. A
+     * Elections that a loop starts per tick. Too many elections at once would delay each other beyond their timeouts, and start again. A
      * late tick does not add up, so an overloaded loop starts fewer.
      */
-    static final int PRE_VOTES_PER_TICK = 64;
+    static final int ELECTIONS_PER_TICK = 64;
 
     /** Groups of a loop that repeat their reports per tick, on average. Each report is a write at its receiver. */
     private static final int REPORTS_PER_TICK = 10;
@@ -58,6 +60,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
+    private final Queue<ReplicaLinks> candidates = new ArrayDeque<>();
     private final PeerCodecs codecs = new PeerCodecs();
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
@@ -72,7 +75,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private long lastToken;
     private long tickAtNs;
     private long sinceBeatNs;
-    private int preVotesLeft;
+    private int electionsLeft;
 
     /**
      * Creates the router of a loop. Pass it to the transport as its handler, and then call {@link #connect}.
@@ -130,6 +133,9 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     void remove(final ReplicaLinks replica) {
         if (replicas.remove(replica.groupId, replica)) {
+            if (replica.awaitsElection) {
+                candidates.remove(replica);
+            }
             hosts.forEach(host -> host.untoldGroups.addInt(replica.groupId));
         }
     }
@@ -295,7 +301,12 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     private void tick(final long elapsedNs) {
         watchedAtNs.setRelease(tickAtNs);
-        preVotesLeft = PRE_VOTES_PER_TICK;
+        for (electionsLeft = ELECTIONS_PER_TICK; electionsLeft > 0 && !candidates.isEmpty(); electionsLeft--) {
+            final ReplicaLinks replica = candidates.remove();
+            replica.awaitsElection = false;
+            replica.mayCampaign = true;
+            replica.owner.markReady();
+        }
         sinceBeatNs += elapsedNs;
         final boolean isBeatDue = sinceBeatNs >= beatNs;
         sinceBeatNs %= beatNs;
@@ -353,9 +364,19 @@ public final class PeerRouter implements FrameHandler, Transport {
     }
 
     /** Only the start of an election needs the budget. The core repeats a refused request in its next turn. */
-    boolean admitsVoteRequest(final DirectBuffer message, final int offset) {
+    boolean admitsVoteRequest(final ReplicaLinks replica, final DirectBuffer message, final int offset) {
         voteRequest.wrap(message, offset + PeerMessage.BLOCK_OFFSET, VoteRequestDecoder.BLOCK_LENGTH, 0);
-        return !voteRequest.flags().preVote() || preVotesLeft-- > 0;
+        if (!voteRequest.flags().preVote() || replica.mayCampaign) {
+            return true;
+        }
+        if (electionsLeft > 0) {
+            electionsLeft--;
+            replica.mayCampaign = true;
+        } else if (!replica.awaitsElection) {
+            replica.awaitsElection = true;
+            candidates.add(replica);
+        }
+        return replica.mayCampaign;
     }
 
     private int giveTurns(final PeerHost host) {

@@ -75,6 +75,14 @@ public final class ReplicaLinks implements Transport {
     private final PeerRouter router;
     private final List<Link> links = new ArrayList<>(2);
 
+    private boolean hasRefused;
+
+    /** Whether the replica waits in the router's queue for elections. */
+    boolean awaitsElection;
+
+    /** Whether it has got its turn there. */
+    boolean mayCampaign;
+
     ReplicaLinks(
             final PeerRouter router,
             final int groupId,
@@ -119,6 +127,13 @@ public final class ReplicaLinks implements Transport {
         return true;
     }
 
+    /** Returns whether a full queue has refused a message since the last call. */
+    public boolean takeRefusal() {
+        final boolean result = hasRefused;
+        hasRefused = false;
+        return result;
+    }
+
     public boolean isAlone() {
         return links.isEmpty();
     }
@@ -161,11 +176,14 @@ public final class ReplicaLinks implements Transport {
         final Link link = find(peerId);
         final int templateId = PeerMessage.templateId(message, offset);
         final int bodyLength = body.remaining();
+        // The router wakes a replica that waits for a turn. After any other refusal, the replica must try again.
         if (link == null
-                || !isInOrder(link, templateId)
-                || (templateId == VoteRequestDecoder.TEMPLATE_ID && !router.admitsVoteRequest(message, offset))
-                || (bodyLength > 0 && !takeTurn(link, bodyLength))
-                || !router.offer(peerId, message, offset, length, body)) {
+                || (templateId == VoteRequestDecoder.TEMPLATE_ID && !router.admitsVoteRequest(this, message, offset))
+                || (bodyLength > 0 && !takeTurn(link, bodyLength))) {
+            return false;
+        }
+        if (!isInOrder(link, templateId) || !router.offer(peerId, message, offset, length, body)) {
+            hasRefused = true;
             return false;
         }
         link.hasReported |= templateId == IndexReportDecoder.TEMPLATE_ID;
@@ -200,8 +218,10 @@ public final class ReplicaLinks implements Transport {
         return link != null && link.isOpen ? router.version(peerId) : ProtocolVersions.NONE;
     }
 
+    /** Ends a drain, and with it the turn for an election. */
     @Override
     public int doWork(final long nowNs) {
+        mayCampaign = false;
         return 0;
     }
 

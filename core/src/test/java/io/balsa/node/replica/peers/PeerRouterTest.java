@@ -19,10 +19,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -94,13 +96,15 @@ class PeerRouterTest {
     }
 
     @Test
-    void shouldLimitPreVotesButNotVotes() {
-        link(2 * PeerRouter.PRE_VOTES_PER_TICK);
+    void shouldStartElectionsInTurn() {
+        link(2 * PeerRouter.ELECTIONS_PER_TICK);
+        final Set<Group> admitted = new HashSet<>();
 
-        for (int tick = 0; tick < 2; tick++) {
-            assertThat(one.groups.values().stream().filter(group -> group.ask(true)))
-                    .hasSize(PeerRouter.PRE_VOTES_PER_TICK);
+        for (int tick = 1; tick <= 2; tick++) {
+            one.groups.values().stream().filter(group -> group.ask(true)).forEach(admitted::add);
+            assertThat(admitted).hasSize(tick * PeerRouter.ELECTIONS_PER_TICK);
             assertThat(one.groups.values()).allMatch(group -> group.ask(false));
+            one.groups.values().forEach(group -> group.links.doWork(0));
             one.tick();
         }
     }
