@@ -264,7 +264,6 @@ public final class ApplyAgent implements Agent {
         }
         queries.close();
         reply.clear();
-        splits.discard();
         return true;
     }
 
@@ -698,7 +697,7 @@ public final class ApplyAgent implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.closeAll(splits::discard, stateMachine, this::closeTimers);
+        CloseHelper.closeAll(stateMachine, this::closeTimers);
     }
 
     /** Frees the memory of the timers. The agent must not run any more. */

@@ -55,6 +55,10 @@ public final class Split {
         return new AppliedSnapshot(completion.apply(head), clock, sessions, state);
     }
 
+    public boolean isTaken() {
+        return isTaken.get();
+    }
+
     void discard() {
         if (!isTaken.getAndSet(true)) {
             CloseHelper.closeAll(clock, sessions, state);

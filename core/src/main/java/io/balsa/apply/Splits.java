@@ -25,8 +25,11 @@ public final class Splits {
     private final ReplicatedClock clock;
     private int ownId = NO_GROUP;
     private List<ChildGroup> children = List.of();
+    /** Number of children for which this host has nothing more to do. */
+    private int settledCount;
+
     private @Nullable Split pending;
-    /** The group of the pending split, once it is durable. */
+    /** The group of the pending split, once it is durable or has no place on this host. */
     private @Nullable ChildGroup durable;
 
     Splits(final MachineCalls calls, final SessionTable sessions, final ReplicatedClock clock) {
@@ -69,17 +72,12 @@ public final class Splits {
         return pending != null;
     }
 
-    /** Returns the split that waits for {@link #onDurable}, or null. */
+    /** Returns the split that waits for {@link #onSettled}, or null. */
     public @Nullable Split awaited() {
         return durable == null ? pending : null;
     }
 
-    /** Lets the replica continue, because the new group is durable or has no place on this host. */
-    public void onDurable(final ChildGroup child) {
-        durable = child;
-    }
-
-    /** Ends the split after {@link #onDurable}, and returns its group. */
+    /** Ends the split after {@link #onSettled}, and returns its group. */
     ChildGroup end() {
         final ChildGroup child = Objects.requireNonNull(durable);
         discard();
@@ -98,11 +96,24 @@ public final class Splits {
     }
 
     /** Returns the groups that this group has created, oldest first. */
-    public List<ChildGroup> children() {
+    List<ChildGroup> children() {
         return children;
     }
 
-    void discard() {
+    /** Returns the oldest child from a snapshot or a record that this host may still have to create, or null. */
+    public @Nullable ChildGroup unsettled() {
+        return settledCount < children.size() ? children.get(settledCount) : null;
+    }
+
+    /** Reports that the host has dealt with the next child: the {@link #unsettled} one, or else the {@link #awaited} one. */
+    public void onSettled(final ChildGroup child) {
+        if (settledCount++ == children.size()) {
+            durable = child;
+        }
+    }
+
+    /** Closes a handed state that was not written. */
+    public void discard() {
         if (pending != null) {
             pending.discard();
         }

@@ -88,6 +88,14 @@ public class Raft {
         roles.delayFirstElection(ticks);
     }
 
+    /**
+     * Reports that this node has never run before, although it starts from a snapshot. It has confirmed no lease, so it may vote at once. Call
+     * this before any input.
+     */
+    public void onFirstStart() {
+        roles.onFirstStart();
+    }
+
     /** Reports that all later members have sent their first messages. The delay of {@link #delayFirstElection} ends. */
     public void onLaterMembersHeard() {
         roles.onLaterMembersHeard();

@@ -30,7 +30,7 @@ final class Roles {
     private final Candidate candidate;
     private final Leader leader;
     private final Voter voter;
-    private final boolean everHeard;
+    private boolean everHeard;
     /** Null if the first election was never delayed, or once this node has known a leader. */
     private @Nullable FirstElection firstElection;
 
@@ -154,6 +154,11 @@ final class Roles {
     /** Returns whether this node must not take part in an election, because of a lease or a recent restart. */
     boolean isBound() {
         return keepsLease() || isStarting();
+    }
+
+    void onFirstStart() {
+        everHeard = false;
+        heardAtTick = NEVER;
     }
 
     void delayFirstElection(final int ticks) {

@@ -13,6 +13,7 @@ import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,11 +59,22 @@ public final class SharedLog implements LoopStorage {
      * @param onSynced runs on another thread when {@link #poll} has work to do
      * @throws StorageException if the log is damaged
      */
-    public SharedLog(final HostLayout layout, final int loop, final SharedLogConfig config, final NanoClock clock, final Runnable onSynced) {
+    public SharedLog(
+            final HostLayout layout,
+            final int loop,
+            final SharedLogConfig config,
+            final NanoClock clock,
+            final Runnable onSynced) {
         this(layout, loop, layout.logOf(loop), config, clock, onSynced);
     }
 
-    SharedLog(final HostLayout layout, final int loop, final Path directory, final SharedLogConfig config, final NanoClock clock, final Runnable onSynced) {
+    SharedLog(
+            final HostLayout layout,
+            final int loop,
+            final Path directory,
+            final SharedLogConfig config,
+            final NanoClock clock,
+            final Runnable onSynced) {
         this.layout = layout;
         final RecordReplay replay = new RecordReplay(pool);
         files = SegmentedLog.open(layout.disk(), directory, layout.identityOf(loop), config.log(), replay);
@@ -73,13 +85,18 @@ public final class SharedLog implements LoopStorage {
             syncs = new SyncQueue(log, sync);
             writer = new RecordWriter(log, syncs, forced, config.log().segmentBytes());
             final EntryBytes source = new EntryBytes(log);
-            parts = new LogParts(log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
+            parts = new LogParts(
+                    log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
             collector = new Collector(parts, groups, config, layout.disk().freeBytes(directory));
             cleaner = new FolderCleaner(layout, onSynced);
             peerIndexesNs = clock.nanoTime();
             for (final StoredGroup group : replay.finish().values()) {
                 if (!group.isWhole()) {
-                    throw Damage.at(directory.resolve(LogManifest.FILE_NAME), 0, "all records of group " + group.id, "only some");
+                    throw Damage.at(
+                            directory.resolve(LogManifest.FILE_NAME),
+                            0,
+                            "all records of group " + group.id,
+                            "only some");
                 }
                 add(group);
             }
@@ -128,7 +145,11 @@ public final class SharedLog implements LoopStorage {
     }
 
     private int[] idsOf(final boolean isRemoved) {
-        return groups.stream().filter(group -> group.isRemoved == isRemoved).mapToInt(group -> group.id).sorted().toArray();
+        return groups.stream()
+                .filter(group -> group.isRemoved == isRemoved)
+                .mapToInt(group -> group.id)
+                .sorted()
+                .toArray();
     }
 
     /** Returns the number in the origin mark of a group or tombstone, 0 for none. */
@@ -155,7 +176,8 @@ public final class SharedLog implements LoopStorage {
      * Creates a group whose log continues after a snapshot, which must be durable. Marks that the caller writes next are part of the same
      * record. A group with a tombstone keeps its term and vote, and gets a loss mark for the entries that it once had.
      */
-    public ReplicaStorage create(final int groupId, final int[] firstMembers, final long baseIndex, final long baseTerm) {
+    public ReplicaStorage create(
+            final int groupId, final int[] firstMembers, final long baseIndex, final long baseTerm) {
         if (groupId < 0 || contains(groupId) || beingRemoved.contains(groupId)) {
             throw new IllegalArgumentException("the group id is negative or in use: group=" + groupId);
         }
@@ -166,6 +188,9 @@ public final class SharedLog implements LoopStorage {
             group.term = tombstone.term;
             group.votedFor = tombstone.votedFor;
             group.lostIndex = tombstone.lostIndex;
+            // A parent that applies its split again must still recognize this group.
+            group.origin = new OriginMark(
+                    tombstone.origin.origin(), tombstone.origin.origin().isKnown());
         }
         if (baseTerm > group.term) {
             group.term = baseTerm;
@@ -232,7 +257,7 @@ public final class SharedLog implements LoopStorage {
     @Override
     public int flush() {
         writer.flush();
-return collector.doWork() + syncs.flush();
+        return collector.doWork() + syncs.flush();
     }
 
     @Override
@@ -296,39 +321,39 @@ return collector.doWork() + syncs.flush();
             }
         }
 
-    @Override
-    public int groupId() {
-        return group.id;
-    }
+        @Override
+        public int groupId() {
+            return group.id;
+        }
 
-    @Override
-    public int[] firstMembers() {
-        return group.firstMembers;
-    }
+        @Override
+        public int[] firstMembers() {
+            return group.firstMembers;
+        }
 
-    @Override
-    public StorageIdentity identity() {
-        return layout.identity();
-    }
+        @Override
+        public StorageIdentity identity() {
+            return layout.identity();
+        }
 
-    @Override
-    public Path directory() {
-        return directoryOf(group.id);
-    }
+        @Override
+        public Path directory() {
+            return directoryOf(group.id);
+        }
 
-    @Override
-    public ReplicaLog log() {
-        return log;
-    }
+        @Override
+        public ReplicaLog log() {
+            return log;
+        }
 
-    @Override
-    public ReplicaState state() {
-        return state;
-    }
+        @Override
+        public ReplicaState state() {
+            return state;
+        }
 
-    @Override
-    public RecoveredEntries recoveredEntries() {
-        return group.recovered;
+        @Override
+        public RecoveredEntries recoveredEntries() {
+            return group.recovered;
+        }
     }
-}
 }

@@ -377,6 +377,15 @@ public final class NodeEvents {
                 trace.toString().strip());
     }
 
+    public static void splitWaits(final int nodeId, final int childId, final Throwable cause) {
+        log(
+                System.Logger.Level.WARNING,
+                "a split waits, because host {0} cannot create group {1}: {2}",
+                nodeId,
+                childId,
+                cause);
+    }
+
     public static void closed(final int nodeId) {
         log(System.Logger.Level.INFO, "node {0} closed", nodeId);
     }

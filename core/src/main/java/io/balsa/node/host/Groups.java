@@ -9,12 +9,15 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.GroupAdmin;
+import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.ReplicaSplits;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.snapshot.SnapshotDisk;
+import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
@@ -199,16 +202,48 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         });
     }
 
+    /** Adds a group that a split has created, unless this host has it or has removed it. */
+    private CompletableFuture<Void> addChild(final NewGroup split) {
+        final int groupId = split.child().groupId();
+        final GroupLoop loop = loopOf(groupId);
+        final SharedLog log = loop.log();
+        final NewGroup.Start start = split.start();
+        return operations.add(groupId, loop, () -> {
+            if (split.isKnownTo(log)) {
+                return loop.whenDurable();
+            }
+            if (log.contains(groupId)) {
+                throw new IllegalStateException(
+                        "another group has this id, or its replica has joined and is still empty;"
+                                + " if this lasts, remove group " + groupId + " from this host");
+            }
+            checkRoom(loop, groupId);
+            final HostedGroup group = newGroup(groupId, split.firstMembers());
+            group.split = start == null ? null : split;
+            final CompletableFuture<Void> written = start == null
+                    ? CompletableFuture.completedFuture(null)
+                    : start.write().apply(log.directoryOf(groupId));
+            // If the group is stored and only fails to start, its state is safe, and its parent continues.
+            return written.thenCompose(none -> add(group, () -> split.storeIn(log)))
+                    .exceptionallyComposeAsync(
+                            error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
+                            loop);
+        });
+    }
+
+    private void checkRoom(final GroupLoop loop, final int groupId) {
+        if (!loop.log().canCreate()) {
+            throw new IllegalStateException("the disk is too full for a new group: groupId=" + groupId + ", data.dir="
+                    + host.config().dataDirectory() + "; make room, and try again");
+        }
+    }
+
     /** @param store adds the group to the log; runs on the loop */
     private CompletableFuture<Void> add(final HostedGroup group, final Supplier<ReplicaStorage> store) {
         return CompletableFuture.runAsync(() -> createMachine(group), worker)
                 .thenComposeAsync(
                         none -> {
-                            if (!group.loop.log().canCreate()) {
-                                throw new IllegalStateException(
-                                        "the disk is too full for a new group: groupId=" + group.id + ", data.dir="
-                                                + host.config().dataDirectory() + "; make room, and try again");
-                            }
+                            checkRoom(group.loop, group.id);
                             return open(group, store.get());
                         },
                         group.loop)
@@ -295,10 +330,22 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private Runnable start(final HostedGroup group, final ReplicaStorage storage, final OpenFolder folder) {
         group.loop.events().enter(group.id);
         final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
-        if (folder.state() != null) {
+        final NewGroup split = group.split;
+        group.split = null;
+        if (split != null) {
+            recovery.startAsNew(folder.state());
+        } else if (folder.state() != null) {
             recovery.useState(folder.state());
         }
+        final SnapshotReader first = split == null
+                ? null
+                : folder.snapshots()
+                        .newReader(Objects.requireNonNull(folder.snapshots().latest()));
         final Runnable serve = group.loop.start(group, recovery);
+        final ReplicaSplits splits = Objects.requireNonNull(group.replica()).allowSplits(this::addChild);
+        if (split != null) {
+            splits.startAsChild(split, Objects.requireNonNull(first));
+        }
         listed.put(group.id, group);
         return serve;
     }

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.status.PublishedStatus;
@@ -24,6 +25,10 @@ public final class HostedGroup {
     final int id;
     final GroupLoop loop;
     final PublishedStatus published;
+    /** The split that is creating this replica with a state, until the replica has started. */
+    @Nullable
+    NewGroup split;
+
     private final Membership firstMembers;
     private final NodeStatus status;
     private volatile @Nullable StateMachine machine;
@@ -115,7 +120,11 @@ public final class HostedGroup {
         final Replica stopped = replica;
         machine = null;
         if (open != null && stopped != null) {
-            CloseHelper.closeAll(stopped::closeTurns, stopped.parts().apply()::closeTimers, open);
+            CloseHelper.closeAll(
+                    stopped::closeTurns,
+                    stopped.parts().apply().splits()::discard,
+                    stopped.parts().apply()::closeTimers,
+                    open);
         } else {
             CloseHelper.close(open);
         }

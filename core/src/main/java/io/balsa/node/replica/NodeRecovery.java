@@ -45,6 +45,7 @@ public final class NodeRecovery {
     private long appliedIndex;
 
     private Membership membership;
+    private boolean isNew;
 
     private NodeRecovery(final NodeConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
         this.config = config;
@@ -134,6 +135,12 @@ public final class NodeRecovery {
         appliedIndex = stateIndex;
     }
 
+    /** Starts a group that a split has just created. Its snapshot is loaded like a received one, so that the loop does not wait for it. */
+    public void startAsNew(final @Nullable DiskState opened) {
+        diskState = opened;
+        isNew = true;
+    }
+
     /** Returns the members at the index at which the node starts. */
     public Membership membership() {
         return membership;
@@ -168,12 +175,12 @@ public final class NodeRecovery {
         if (diskState != null) {
             apply.keepOnDisk(diskState);
         }
-        if (snapshot != null) {
+        if (snapshot != null && !isNew) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
                 apply.restore(reader);
             }
         }
-        if (diskState != null) {
+        if (diskState != null && !isNew) {
             apply.replay();
         }
         final int nodeId = config.nodeId();

@@ -31,7 +31,9 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,8 @@ public final class Replica {
 
     /** Takes over a state machine that delays the other groups; null if it must stay in the duty cycle. */
     private final @Nullable ApplyPool poolIfSlow;
+    /** Null on a {@code RaftNode}. */
+    private @Nullable ReplicaSplits splits;
     /** Whether a tick has found the state lent to the apply thread. */
     private boolean isStateTickOwed;
     /** The applied index when the cycle last had the state. During a turn, the index rises before the responses may leave. */
@@ -135,6 +139,12 @@ public final class Replica {
                 parts, leadership, clock, availability, host.clock().nanoTime());
         parts.status().update(raft);
         tellMembers(raft.membership());
+    }
+
+    /** Lets the group split. Called before the first turn. */
+    public ReplicaSplits allowSplits(final Function<NewGroup, CompletableFuture<Void>> host) {
+        splits = new ReplicaSplits(parts, host);
+        return splits;
     }
 
     private void tellMembers(final @Nullable Membership members) {
@@ -215,6 +225,9 @@ public final class Replica {
         tickState();
         parts.snapshots().tick();
         apply.tick();
+        if (splits != null) {
+            splits.tick();
+        }
     }
 
     private void tickReports(final long nowNs) {
@@ -278,7 +291,11 @@ public final class Replica {
             answerableIndex = apply.appliedIndex();
             stageTimes.reach(CommandStage.APPLIED, answerableIndex);
         }
-        return applied + parts.snapshots().doWork() + changes.doWork() + (turns == null ? 0 : turns.lend());
+        return applied
+                + (splits == null ? 0 : splits.doWork())
+                + parts.snapshots().doWork()
+                + changes.doWork()
+                + (turns == null ? 0 : turns.lend());
     }
 
     /** Records that the host has sent the answers to all applied commands. */

@@ -116,6 +116,7 @@ public final class ReplicaRest {
                 && apply.appliedIndex() == raft.commitIndex()
                 && !apply.isBackPressured()
                 && !apply.needsTicks()
+                && apply.splits().unsettled() == null
                 && !apply.exceptions().isInDoubt()
                 && !parts.snapshots().isUnderWay()
                 && !availability.needsTicks();

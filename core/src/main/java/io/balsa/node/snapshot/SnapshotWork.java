@@ -7,6 +7,7 @@ import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -158,5 +159,11 @@ public final class SnapshotWork {
     /** Writes the first snapshot of a new group into its directory, and replaces what a crash has left there. Any thread may call this. */
     public CompletableFuture<Void> writeChild(final Split split, final SnapshotHead head, final Path directory) {
         return jobs.writeChild(split, head, directory);
+    }
+
+    /** Loads the first snapshot of a new group on the snapshot thread, which closes the reader. */
+    public void load(final SnapshotReader snapshot) {
+        jobs.loader.offer(snapshot);
+        jobs.wake();
     }
 }

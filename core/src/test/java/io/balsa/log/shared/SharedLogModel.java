@@ -35,7 +35,8 @@ final class SharedLogModel {
 
     private final Random random;
     private final SyncPolicy policy;
-    private final List<Group> groups = IntStream.range(0, GROUPS).mapToObj(Group::new).toList();
+    private final List<Group> groups =
+            IntStream.range(0, GROUPS).mapToObj(Group::new).toList();
     private TestLog log;
     private SimDisk disk;
 
@@ -62,7 +63,9 @@ final class SharedLogModel {
                 case 3, 4 -> log.sync();
                 case 5, 6 -> log.background();
                 // Groups with high numbers are almost idle.
-                default -> groups.get(Math.min(GROUPS - 1, Integer.numberOfTrailingZeros(random.nextInt()))).change();
+                default ->
+                    groups.get(Math.min(GROUPS - 1, Integer.numberOfTrailingZeros(random.nextInt())))
+                            .change();
             }
         }
     }
@@ -87,7 +90,8 @@ final class SharedLogModel {
         }
 
         void recover() {
-            final Life life = log.shared.contains(id) ? Life.PRESENT : log.shared.isRemoved(id) ? Life.REMOVED : Life.UNKNOWN;
+            final Life life =
+                    log.shared.contains(id) ? Life.PRESENT : log.shared.isRemoved(id) ? Life.REMOVED : Life.UNKNOWN;
             storage = life == Life.PRESENT ? log.shared.open(id) : null;
             if (life == Life.REMOVED) {
                 // Only the next replica shows the content of a tombstone.
@@ -97,7 +101,8 @@ final class SharedLogModel {
             final GroupImage image = storage == null ? EMPTY : GroupImage.of(storage);
             assertThat(versions.subList(durable, versions.size()))
                     .as("group %d is %s: %s", id, life, image)
-                    .anyMatch(version -> version.life() == life && version.image().equals(image));
+                    .anyMatch(
+                            version -> version.life() == life && version.image().equals(image));
             versions.clear();
             versions.add(new Version(life, image, false));
             durable = 0;
@@ -159,7 +164,8 @@ final class SharedLogModel {
                 add(old.withLog(index, old.at(index).term(), old.entries().subList(some, size)));
                 assertThat(storage.log().compactPrefix(index + 1)).isEqualTo(index + 1);
             } else if (choice == 13) {
-                add(old.withLog(old.baseIndex() + 1 + some + (random.nextBoolean() ? 0 : 100_000), old.term(), List.of()));
+                add(old.withLog(
+                        old.baseIndex() + 1 + some + (random.nextBoolean() ? 0 : 100_000), old.term(), List.of()));
                 storage.log().tryReset(now().baseIndex(), old.term());
             } else if (choice == 14) {
                 remove(old);
@@ -175,8 +181,15 @@ final class SharedLogModel {
         }
 
         private void mark(final GroupImage old) {
-            final GroupImage next = new GroupImage(old.term() + 1, random.nextInt(4), random.nextInt(9), random.nextInt(9),
-                    random.nextInt(9), old.baseIndex(), old.baseTerm(), old.entries());
+            final GroupImage next = new GroupImage(
+                    old.term() + 1,
+                    random.nextInt(4),
+                    random.nextInt(9),
+                    random.nextInt(9),
+                    random.nextInt(9),
+                    old.baseIndex(),
+                    old.baseTerm(),
+                    old.entries());
             add(next);
             storage.state().store(next.term(), next.vote());
             storage.state().writeLoss(next.lost());
@@ -189,7 +202,10 @@ final class SharedLogModel {
             disk.createDirectories(storage.directory());
             final long lost = Math.max(1, Math.max(old.lost(), old.lastIndex()));
             final int version = versions.size();
-            versions.add(new Version(Life.REMOVED, new GroupImage(old.term(), old.vote(), lost, 0, 0, 0, 0, List.of()), false));
+            versions.add(new Version(
+                    Life.REMOVED,
+                    new GroupImage(old.term(), old.vote(), lost, 0, old.origin(), 0, 0, List.of()),
+                    false));
             storage = null;
             isBeingRemoved = true;
             log.shared.remove(id, () -> {
@@ -201,8 +217,10 @@ final class SharedLogModel {
         private void append(final int count) {
             for (int i = 0; i < count; i++) {
                 final GroupImage old = now();
-                final String text = (random.nextInt(900) + 100 + " ").repeat(random.nextInt(random.nextInt(20) == 0 ? 1_500 : 100));
-                final Entry entry = new Entry(old.term() + 1, random.nextInt(9) == 0 ? EntryType.MEMBERSHIP : EntryType.COMMAND, text);
+                final String text =
+                        (random.nextInt(900) + 100 + " ").repeat(random.nextInt(random.nextInt(20) == 0 ? 1_500 : 100));
+                final Entry entry = new Entry(
+                        old.term() + 1, random.nextInt(9) == 0 ? EntryType.MEMBERSHIP : EntryType.COMMAND, text);
                 final List<Entry> entries = new ArrayList<>(old.entries());
                 entries.add(entry);
                 versions.add(new Version(Life.PRESENT, old.withLog(old.baseIndex(), old.baseTerm(), entries), true));
@@ -214,7 +232,8 @@ final class SharedLogModel {
                 if (random.nextBoolean()) {
                     storage.log().appendFrames(index, 1, frame, 0, frame.capacity());
                 } else {
-                    storage.log().append(index, entry.term(), entry.type(), frame, EntryFrame.HEADER_LENGTH, text.length());
+                    storage.log()
+                            .append(index, entry.term(), entry.type(), frame, EntryFrame.HEADER_LENGTH, text.length());
                 }
             }
         }

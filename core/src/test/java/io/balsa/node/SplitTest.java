@@ -1,0 +1,219 @@
+package io.balsa.node;
+
+import static io.balsa.node.CountingMachine.countOf;
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.apply.JournaledMachine;
+import io.balsa.client.ClientException;
+import io.balsa.client.GroupClient;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.disk.FileDisk;
+import io.balsa.node.PurseMachine.Kind;
+import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Thorough;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Group 0 starts with 100 coins, and splits. */
+class SplitTest {
+    @RegisterExtension
+    final CapturedLog events = new CapturedLog("io.balsa.node");
+
+    private final Map<List<Integer>, PurseMachine> purses = new ConcurrentHashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private TestHosts hosts;
+    private GroupClient client;
+    private int snapshotEntries = 100_000;
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(client, hosts);
+        assertThat(purses.values()).noneMatch(purse -> purse.hasOpenPart);
+    }
+
+    @Test
+    void shouldHandStateAndTimersToTheNewGroup() {
+        start(1, false);
+
+        assertThat(countOf(send(0, Kind.SPLIT_WITH_TIMERS, 1))).isEqualTo(50);
+
+        assertThat(hosts.host(1).groups()).containsExactly(0, 1);
+        await("the timers", () -> coins(0) == 1050 && coins(1) == 2050);
+        for (final int id : new int[] {-1, 0, 1}) {
+            assertThatThrownBy(() -> await(send(0, Kind.SPLIT, id))).hasMessageContaining("used before");
+        }
+        assertThat(coins(0)).isEqualTo(1050);
+    }
+
+    @Thorough
+    @ParameterizedTest(name = "on disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldSplitOnceWhenTheHostDiesAndTheClientRepeatsItsCommands(final boolean isOnDisk) {
+        snapshotEntries = 1;
+        start(1, isOnDisk);
+        purse(1, 0).writesParts = false;
+        final CompletableFuture<byte[]> before = send(0, Kind.ADD, 20);
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+        final CompletableFuture<byte[]> after = send(0, Kind.ADD, 1);
+        await("the split", () -> Files.exists(directory.resolve("host-1/groups/1")));
+        assertThat(split).isNotDone();
+
+        hosts.kill(1);
+        hosts.start(1);
+
+        assertThat(List.of(countOf(before), countOf(split), countOf(after))).containsExactly(120L, 60L, 61L);
+        assertThat(List.of(coins(0), coins(1))).containsExactly(61L, 60L);
+    }
+
+    @Thorough
+    @ParameterizedTest(name = "on disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldNeitherResetNorReviveAChildAfterARestart(final boolean isOnDisk) {
+        start(1, isOnDisk);
+        IntStream.of(1, 2, 3).forEach(id -> await(send(0, Kind.SPLIT, id)));
+        await(send(1, Kind.ADD, 7));
+        await(hosts.host(1).remove(2));
+        await(hosts.host(1).remove(3));
+        await(hosts.host(1).join(3, 1));
+        await(hosts.host(1).remove(3));
+
+        hosts.stop(1);
+        hosts.start(1);
+
+        assertThat(List.of(coins(0), coins(1))).containsExactly(13L, 57L);
+        assertThat(hosts.host(1).groups()).containsExactly(0, 1);
+        assertThatThrownBy(() -> await(send(0, Kind.SPLIT, 2))).hasMessageContaining("used before");
+    }
+
+    @Thorough
+    @Test
+    void shouldWaitWhileAnotherGroupHasTheId() {
+        start(1, false);
+        hosts.create(IntStream.of(1), 1);
+        await(send(1, Kind.ADD, 7));
+
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+
+        await("a warning", () -> !events.linesWith("another group has this id").isEmpty());
+        assertThat(coins(1)).isEqualTo(7);
+        assertThat(split).isNotDone();
+        client.group(1).close();
+        await(hosts.host(1).remove(1));
+        assertThat(List.of(countOf(split), coins(1))).containsExactly(50L, 50L);
+    }
+
+    @Thorough
+    @Test
+    void shouldStopOnlyTheParentWhenThePartCannotBeWritten() {
+        start(1, true);
+        purse(1, 0).failsParts = true;
+
+        final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
+
+        await("the failure", () -> hosts.host(1).group(0).failure() != null);
+        assertThat(hosts.host(1).failure()).isNull();
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(List.of(coins(0), coins(1))).containsExactly(50L, 50L);
+    }
+
+    @Thorough
+    @Test
+    void shouldCreateAllDescendantsOnAMemberThatSkipsTheSplits() {
+        snapshotEntries = 4;
+        start(3, false);
+        hosts.stop(3);
+        await(send(0, Kind.SPLIT, 1));
+        await(send(1, Kind.SPLIT, 2));
+        for (final int groupId : new int[] {0, 1}) {
+            final long index = hosts.leader(groupId).status().lastIndex();
+            await(
+                    "a short log",
+                    () -> countOf(send(groupId, Kind.ADD, 0)) > 0
+                            && IntStream.of(1, 2)
+                                    .allMatch(id -> purse(id, 2) != null
+                                            && hosts.host(id)
+                                                            .group(groupId)
+                                                            .status()
+                                                            .firstIndex()
+                                                    > index));
+        }
+
+        hosts.start(3);
+
+        await("the grandchild", () -> purse(3, 2) != null && purse(3, 2).coins == 25);
+        hosts.stop(1);
+        assertThat(countOf(send(2, Kind.ADD, 1))).isEqualTo(26);
+    }
+
+    @Thorough
+    @Test
+    void shouldGiveTheChildOnlyTheMembersAtTheSplit() {
+        start(3, false);
+        await(hosts.leader(0).transferLeadership(1));
+        await(hosts.start(4).join(0, 1, 2, 3));
+        await(send(0, Kind.SPLIT, 1));
+        await("the address", () -> hosts.host(1).hosts().size() == 4);
+        final Membership joint = await(hosts.leader(0)
+                .changeMembership(MembershipChange.builder()
+                        .addLearner(4)
+                        .remove(3)
+                        .transition(MembershipChange.Transition.EXPLICIT)
+                        .build()));
+
+        assertThatThrownBy(() -> await(send(0, Kind.SPLIT_AND_THROW, 2))).hasCauseInstanceOf(ClientException.class);
+
+        assertThat(countOf(send(2, Kind.ADD, 1))).isEqualTo(26);
+        assertThat(joint.isJoint()).isTrue();
+        assertThat(hosts.leader(2).status().membership()).isEqualTo(joint);
+        await("the learner", () -> purse(4, 2) != null && purse(4, 2).coins == 26);
+        assertThat(hosts.host(4).groups()).containsExactly(0, 2);
+    }
+
+    private void start(final int hostCount, final boolean isOnDisk) {
+        hosts = new TestHosts(
+                directory,
+                hostCount,
+                (hostId, groupId) -> {
+                    final PurseMachine purse = new PurseMachine();
+                    purses.put(List.of(hostId, groupId), purse);
+                    return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;
+                },
+                config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
+                        .set(NodeSetting.HOST_LOOPS, 2));
+        hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
+        client = GroupClient.open(hosts.clientAddresses());
+        await(send(0, Kind.ADD, 100));
+    }
+
+    private PurseMachine purse(final int hostId, final int groupId) {
+        return purses.get(List.of(hostId, groupId));
+    }
+
+    private CompletableFuture<byte[]> send(final int groupId, final Kind kind, final int number) {
+        return client.group(groupId).commandAsync(PurseMachine.command(kind, number));
+    }
+
+    private long coins(final int groupId) {
+        return countOf(client.group(groupId).queryAsync(new byte[1]));
+    }
+}
