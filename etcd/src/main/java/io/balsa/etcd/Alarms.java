@@ -10,7 +10,7 @@ import io.balsa.kv.protocol.KvAlarmLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

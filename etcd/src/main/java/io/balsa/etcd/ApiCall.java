@@ -1,7 +1,7 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.CallMemory;
-import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ interface ApiCall<A> {
      * Counts the memory of a request that the listener of a stream keeps for later. While it keeps many, the client cannot send more.
      * Only {@link Listener#onRequest} may call this method.
      *
-     * @throws io.grpc.StatusRuntimeException if there is no memory
+     * @throws io.balsa.etcd.call.StatusException if there is no memory
      */
     default void holdRequests(final int bytes) {}
 

@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.protobuf.MessageType;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ApiMethod<Q extends Record, A extends Record>(
         String name,
-        MethodDescriptor.MethodType kind,
+        CallKind kind,
         List<String> paths,
         MessageType<Q> requestType,
         MessageType<A> answerType,
@@ -44,7 +44,7 @@ record ApiMethod<Q extends Record, A extends Record>(
             final BiFunction<ApiCall<A>, Q, CompletionStage<A>> handler) {
         return new ApiMethod<>(
                 name,
-                MethodDescriptor.MethodType.UNARY,
+                CallKind.UNARY,
                 List.of(path),
                 MessageType.of(requestType),
                 MessageType.of(answerType),
@@ -55,7 +55,7 @@ record ApiMethod<Q extends Record, A extends Record>(
     /** Creates a method that returns a stream of answers. Depending on {@code kind}, it may also take a stream of requests. */
     static <Q extends Record, A extends Record> ApiMethod<Q, A> streaming(
             final String name,
-            final MethodDescriptor.MethodType kind,
+            final CallKind kind,
             final String path,
             final Class<Q> requestType,
             final Class<A> answerType,

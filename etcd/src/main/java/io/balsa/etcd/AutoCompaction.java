@@ -1,13 +1,13 @@
 package io.balsa.etcd;
 
 import io.balsa.consensus.Role;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.NodeStatus;
-import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +56,7 @@ final class AutoCompaction {
         if (!status.equals(EtcdError.COMPACTED.status())) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "an automatic compaction fails: reason=" + status.getDescription()
+                    "an automatic compaction fails: reason=" + status.description()
                             + (status.equals(EtcdError.USER_EMPTY.status())
                                     ? "; run 'etcdctl auth enable' once more, to let the gateway act as root"
                                     : "; the next one will try again"));

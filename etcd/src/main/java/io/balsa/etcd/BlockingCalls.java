@@ -47,7 +47,7 @@ final class BlockingCalls implements AutoCloseable {
     /**
      * Runs a task, and then a step that does not block. Cancelling the result discards the task if it still waits.
      *
-     * @throws io.grpc.StatusRuntimeException if the queue is full
+     * @throws io.balsa.etcd.call.StatusException if the queue is full
      */
     <T, A> CompletableFuture<A> submit(final Supplier<T> task, final Function<T, CompletionStage<A>> next) {
         final CompletableFuture<Supplier<T>> start = new CompletableFuture<>();

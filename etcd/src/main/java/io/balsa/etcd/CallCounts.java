@@ -2,7 +2,7 @@ package io.balsa.etcd;
 
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.monitoring.TimeHistogram;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 

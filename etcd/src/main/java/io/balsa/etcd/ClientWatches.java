@@ -12,7 +12,7 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

@@ -15,11 +15,11 @@ import io.balsa.etcd.ClusterMessages.MemberRemoveRequest;
 import io.balsa.etcd.ClusterMessages.MemberUpdateRequest;
 import io.balsa.etcd.ClusterMessages.MembersResponse;
 import io.balsa.etcd.KvMessages.ResponseHeader;
+import io.balsa.etcd.call.Status;
 import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsMode;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -209,7 +209,7 @@ final class ClusterService {
         return change(token, ClusterOperation.ADD_VOTER, nodeId)
                 .exceptionally(failure -> {
                     final Status status = EtcdError.statusOf(failure);
-                    if (!(status.getCause() instanceof ClientException refusal)
+                    if (!(status.cause() instanceof ClientException refusal)
                             || refusal instanceof IndeterminateOutcomeException
                             || node.status().leaderId() == 0) {
                         throw status.asRuntimeException();

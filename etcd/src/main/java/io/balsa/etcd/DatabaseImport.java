@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.etcd.DatabaseExport.StoredLease;
 import io.balsa.etcd.KvMessages.KeyValue;
 import io.balsa.etcd.bolt.BoltReader;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.MessageType;
@@ -18,7 +19,6 @@ import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.kv.protocol.KvText;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreImport;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -79,7 +79,7 @@ public final class DatabaseImport implements EtcdFormats {
             return channel.size() % file.pageLength() > 0;
         } catch (final UncheckedIOException e) {
             throw e.getCause();
-        } catch (final StatusRuntimeException e) {
+        } catch (final StatusException e) {
             throw new IOException("a permission is not supported: " + e.getMessage() + "; revoke it in etcd", e);
         } catch (final IllegalArgumentException | InvalidMessageException e) {
             throw new IOException(

@@ -10,11 +10,11 @@ import io.balsa.etcd.LockMessages.ProclaimRequest;
 import io.balsa.etcd.LockMessages.ProclaimResponse;
 import io.balsa.etcd.LockMessages.ResignRequest;
 import io.balsa.etcd.LockMessages.ResignResponse;
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvStateMachine;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +56,7 @@ final class ElectionService {
                         NAME + "Leader", PATH + "leader", LeaderRequest.class, LeaderResponse.class, this::leader),
                 ApiMethod.streaming(
                         NAME + "Observe",
-                        MethodDescriptor.MethodType.SERVER_STREAMING,
+                        CallKind.SERVER_STREAM,
                         PATH + "observe",
                         LeaderRequest.class,
                         LeaderResponse.class,
@@ -120,7 +120,7 @@ final class ElectionService {
         return new Locks.ClientKey(leader.key(), leader.lease(), leader.rev());
     }
 
-    private static StatusRuntimeException unknown(final String text) {
+    private static StatusException unknown(final String text) {
         return Status.UNKNOWN.withDescription(text).asRuntimeException();
     }
 }

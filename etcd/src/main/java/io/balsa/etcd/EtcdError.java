@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.kv.KvException;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletionException;
 
 /** The errors of etcd's API that clients handle specially. Clients recognize an error by its code and its text. */
@@ -62,7 +62,7 @@ enum EtcdError {
         return status;
     }
 
-    StatusRuntimeException exception() {
+    StatusException exception() {
         return status.asRuntimeException();
     }
 

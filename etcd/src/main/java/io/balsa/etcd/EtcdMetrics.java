@@ -1,11 +1,11 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
-import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -149,7 +149,7 @@ record EtcdMetrics(
 
     private static String labels(final ApiMethod<?, ?> method) {
         final String[] name = method.name().split("/", 2);
-        final String type = method.kind().name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
+        final String type = method.kind().name().toLowerCase(Locale.ROOT);
         return "grpc_method=\"" + name[1] + "\",grpc_service=\"" + name[0] + "\",grpc_type=\"" + type + "\"";
     }
 

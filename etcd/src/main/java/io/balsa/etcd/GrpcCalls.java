@@ -5,7 +5,7 @@ import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.InvalidMessageException;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import java.util.HashMap;

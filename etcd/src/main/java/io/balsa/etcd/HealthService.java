@@ -1,9 +1,9 @@
 package io.balsa.etcd;
 
 import io.balsa.etcd.MaintenanceMessages.AlarmMember;
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
 import io.balsa.node.RaftNode;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +59,7 @@ final class HealthService {
                                         .asRuntimeException())),
                 ApiMethod.streaming(
                         NAME + "Watch",
-                        MethodDescriptor.MethodType.SERVER_STREAMING,
+                        CallKind.SERVER_STREAM,
                         "/" + NAME + "Watch",
                         HealthCheckRequest.class,
                         HealthCheckResponse.class,
@@ -153,11 +153,11 @@ final class HealthService {
         }
         if (node.status().leaderId() == 0) {
             return CompletableFuture.completedFuture(
-                    String.valueOf(EtcdError.NO_LEADER.status().getDescription()));
+                    String.valueOf(EtcdError.NO_LEADER.status().description()));
         }
         return store.catchUp()
                 .handle((done, failure) -> failure == null
                         ? ""
-                        : String.valueOf(EtcdError.statusOf(failure).getDescription()));
+                        : String.valueOf(EtcdError.statusOf(failure).description()));
     }
 }

@@ -1,14 +1,14 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.grpc.GrpcServer;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -219,8 +219,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         final String path = path(request);
         final HttpPage.Source page = pages.get(path);
         final ApiMethod<?, ?> method = methods.get(path);
-        if (request.decoderResult().cause() instanceof StatusRuntimeException refusal) {
-            respond(HttpPage.error(refusal.getStatus()));
+        if (request.decoderResult().cause() instanceof StatusException refusal) {
+            respond(HttpPage.error(refusal.status()));
         } else if (!request.decoderResult().isSuccess() || path.isEmpty()) {
             keepsAlive = false;
             respond(HttpPage.text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
@@ -228,7 +228,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             read(request, page);
         } else if (method == null) {
             respond(HttpPage.text(HttpResponseStatus.NOT_FOUND, "404 page not found"));
-        } else if (WebSocketRequests.isAskedFor(request) && method.kind() != MethodDescriptor.MethodType.UNARY) {
+        } else if (WebSocketRequests.isAskedFor(request) && method.kind() != CallKind.UNARY) {
             upgrade(request, method);
         } else if (!request.method().equals(HttpMethod.POST)) {
             respond(HttpPage.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed"));
@@ -262,8 +262,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             } else {
                 call.interrupt(Status.INVALID_ARGUMENT.withDescription("not the handshake of a WebSocket"));
             }
-        } catch (final StatusRuntimeException e) {
-            respond(HttpPage.error(e.getStatus()));
+        } catch (final StatusException e) {
+            respond(HttpPage.error(e.status()));
         }
     }
 
@@ -291,8 +291,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (final InvalidMessageException e) {
             respond(HttpPage.error(Status.INVALID_ARGUMENT.withDescription(e.getMessage())));
             return;
-        } catch (final StatusRuntimeException e) {
-            respond(HttpPage.error(e.getStatus()));
+        } catch (final StatusException e) {
+            respond(HttpPage.error(e.status()));
             return;
         }
         running = call;

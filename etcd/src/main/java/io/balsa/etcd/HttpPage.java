@@ -1,7 +1,7 @@
 package io.balsa.etcd;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,11 +33,10 @@ record HttpPage(HttpResponseStatus status, String contentType, byte[] content) {
 
     /** Returns the error page for a failed call. */
     static HttpPage error(final Status status) {
-        final String text =
-                quoted(status.getDescription() == null ? status.getCode().name() : status.getDescription());
+        final String text = quoted(status.description() == null ? status.code().name() : status.description());
         final String json = "{\"error\":" + text + ",\"message\":" + text + ",\"code\":"
-                + status.getCode().value() + "}";
-        return new HttpPage(httpStatus(status.getCode()), JSON, utf8(json));
+                + status.code().value() + "}";
+        return new HttpPage(httpStatus(status.code()), JSON, utf8(json));
     }
 
     private static HttpResponseStatus httpStatus(final Status.Code code) {

@@ -13,6 +13,7 @@ import io.balsa.etcd.LeaseMessages.LeaseRevokeResponse;
 import io.balsa.etcd.LeaseMessages.LeaseStatus;
 import io.balsa.etcd.LeaseMessages.LeaseTimeToLiveRequest;
 import io.balsa.etcd.LeaseMessages.LeaseTimeToLiveResponse;
+import io.balsa.etcd.call.CallKind;
 import io.balsa.etcd.memory.CallMemory;
 import io.balsa.etcd.protobuf.SpooledList;
 import io.balsa.kv.KvException;
@@ -20,7 +21,6 @@ import io.balsa.kv.KvLease;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvResponses;
-import io.grpc.MethodDescriptor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +63,7 @@ final class LeaseService {
                         .alsoAt(OLD_PATH + "revoke"),
                 ApiMethod.streaming(
                         NAME + "LeaseKeepAlive",
-                        MethodDescriptor.MethodType.BIDI_STREAMING,
+                        CallKind.BIDI_STREAM,
                         PATH + "keepalive",
                         LeaseKeepAliveRequest.class,
                         LeaseKeepAliveResponse.class,

@@ -16,7 +16,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLockKeys;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;

@@ -15,13 +15,13 @@ import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.MaintenanceMessages.StatusRequest;
 import io.balsa.etcd.MaintenanceMessages.StatusResponse;
+import io.balsa.etcd.call.CallKind;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
-import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +103,7 @@ final class MaintenanceService {
                         (call, request) -> hash(store.as(call.token()), request)),
                 ApiMethod.streaming(
                         NAME + "Snapshot",
-                        MethodDescriptor.MethodType.SERVER_STREAMING,
+                        CallKind.SERVER_STREAM,
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
@@ -155,7 +155,7 @@ final class MaintenanceService {
         final NodeStatus status = node.status();
         final List<String> errors = new ArrayList<>();
         if (status.leaderId() == 0) {
-            errors.add(String.valueOf(EtcdError.NO_LEADER.status().getDescription()));
+            errors.add(String.valueOf(EtcdError.NO_LEADER.status().description()));
         }
         alarms.known()
                 .forEach(alarm -> errors.add(

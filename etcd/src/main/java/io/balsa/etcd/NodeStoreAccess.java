@@ -5,6 +5,8 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
@@ -13,8 +15,6 @@ import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -221,7 +221,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
             onCommandReply(id, status, buffer, offset, length);
         }
 
-        private static StatusRuntimeException failure(final ResponseStatus status, final String reason) {
+        private static StatusException failure(final ResponseStatus status, final String reason) {
             return switch (status) {
                 case NOT_LEADER, TOO_OLD -> EtcdError.NO_LEADER.exception();
                 case TOO_LARGE -> EtcdError.REQUEST_TOO_LARGE.exception();

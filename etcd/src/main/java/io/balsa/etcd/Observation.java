@@ -6,7 +6,7 @@ import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.protocol.KvLockKeys;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

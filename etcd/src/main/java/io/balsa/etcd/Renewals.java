@@ -6,7 +6,7 @@ import io.balsa.etcd.LeaseMessages.LeaseKeepAliveResponse;
 import io.balsa.kv.KvException;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvResponses;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,10 +1,10 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.CallMemory;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.Spool;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +46,8 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
         final Status status = EtcdError.statusOf(failure);
         return Status.UNKNOWN
                 .withDescription("balsa: the request was executed, but its records cannot be read: "
-                        + (status.getDescription() == null ? status.getCause() : status.getDescription()))
-                .withCause(status.getCause());
+                        + (status.description() == null ? status.cause() : status.description()))
+                .withCause(status.cause());
     }
 
     /** Starts the handler of the method, which may reject the call with an exception. */
@@ -65,7 +65,7 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     final synchronized Status counted(final Status status) {
         if (!isCounted) {
             isCounted = true;
-            method.counts().onEnd(status.getCode(), System.nanoTime() - startNs);
+            method.counts().onEnd(status.code(), System.nanoTime() - startNs);
         }
         return status;
     }
@@ -87,7 +87,7 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     abstract void interrupt(Status status);
 
     final boolean isUnary() {
-        return method.kind() == MethodDescriptor.MethodType.UNARY;
+        return method.kind() == CallKind.UNARY;
     }
 
     @Override
@@ -170,12 +170,12 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
 
     /** Logs an unexpected exception, and adds its text to the status for the client. */
     final Status reported(final Status status) {
-        final Throwable cause = status.getCause();
-        if (cause == null || (status.getDescription() != null && !(cause instanceof Error))) {
+        final Throwable cause = status.cause();
+        if (cause == null || (status.description() != null && !(cause instanceof Error))) {
             return status;
         }
         LOGGER.log(System.Logger.Level.WARNING, "a call fails: method=" + method.name(), cause);
-        return status.getDescription() == null ? status.withDescription("balsa: " + cause) : status;
+        return status.description() == null ? status.withDescription("balsa: " + cause) : status;
     }
 
     private synchronized boolean tryEnd() {

@@ -10,7 +10,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.balsa.etcd;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +84,7 @@ final class StoreScans implements AutoCloseable {
     }
 
     /** Returns the error for the client of a scan that failed because of this node. */
-    static StatusRuntimeException failure(final Throwable cause) {
+    static StatusException failure(final Throwable cause) {
         return Status.INTERNAL
                 .withDescription("balsa: cannot read the whole store: " + cause)
                 .withCause(cause)

@@ -8,7 +8,7 @@ import io.balsa.etcd.WatchMessages.WatchCreateRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRecord;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

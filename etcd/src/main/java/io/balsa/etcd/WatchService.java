@@ -2,8 +2,8 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
+import io.balsa.etcd.call.CallKind;
 import io.balsa.kv.KvStateMachine;
-import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +41,7 @@ final class WatchService {
     List<ApiMethod<?, ?>> methods() {
         return List.of(ApiMethod.streaming(
                 "etcdserverpb.Watch/Watch",
-                MethodDescriptor.MethodType.BIDI_STREAMING,
+                CallKind.BIDI_STREAM,
                 "/v3/watch",
                 WatchRequest.class,
                 WatchResponse.class,

@@ -3,10 +3,10 @@ package io.balsa.etcd;
 import io.balsa.etcd.WatchMessages.WatchCreateRequest;
 import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.protocol.KvRequestLayout;
-import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -125,14 +125,14 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /** Formats a gRPC status as the error text that etcd clients expect. */
     private static String reason(final Status status) {
         final String code =
-                switch (status.getCode()) {
+                switch (status.code()) {
                     case INVALID_ARGUMENT -> "InvalidArgument";
                     case UNAUTHENTICATED -> "Unauthenticated";
                     case PERMISSION_DENIED -> "PermissionDenied";
                     case RESOURCE_EXHAUSTED -> "ResourceExhausted";
                     default -> "Unknown";
                 };
-        return "rpc error: code = " + code + " desc = " + status.getDescription();
+        return "rpc error: code = " + code + " desc = " + status.description();
     }
 
     private static KvRange range(final WatchCreateRequest request) {
@@ -163,7 +163,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     private String check(final WatchCreateRequest request) {
         if (request.startRevision() < 0) {
-            return String.valueOf(EtcdError.COMPACTED.status().getDescription());
+            return String.valueOf(EtcdError.COMPACTED.status().description());
         }
         if (request.rangeEnd().length > 0
                 && !(request.rangeEnd().length == 1 && request.rangeEnd()[0] == 0)
@@ -261,7 +261,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /** Ends a watch whose range the client may no longer read. Any other reason, such as the end of the login, ends the whole stream. */
     synchronized void refuse(final Watch watch, final Status status) {
-        if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+        if (status.code() == Status.Code.PERMISSION_DENIED) {
             cancel(watch, 0, reason(status));
         } else {
             end(status);

@@ -5,7 +5,7 @@
  *   ApiServer        the port
  *     HttpDetector   sends each connection to gRPC or to HTTP/1.1
  *     GrpcCalls      methods over gRPC; the package grpc implements the protocol
- *     HttpCalls      methods as JSON, and the NodePages, such as /health
+ *     HttpCalls      methods as JSON, also over WebSocketRequests, and pages such as /health
  *       HttpBodies, HttpAnswers   count the bytes of one connection
  *   ApiMethod        one method of etcd's API: names, types of its messages, handler
  *     ApiCall        one call, over gRPC or HTTP
@@ -18,6 +18,9 @@
  *   Renewals         the keep-alive stream of one client
  *   WatchStream      the watches of one client
  *   Locks            locks and elections
+ *   HealthService    probes; EtcdMetrics has the page for Prometheus
+ *   MemberProbes     round trips to the other members, and whether this node was removed
+ *   AutoCompaction   compacts the history at intervals
  *   BlockingCalls    threads for logins, and for changes of users and members
  *   ClientWatches    the changes for watches and locks, checked against the rights of each client
  *   ClientAccess     keeps the commands of unknown clients out of the log, and extends tokens

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.etcd.KvMessages.KeyValue;
 import io.balsa.etcd.KvMessages.RangeRequest;
 import io.balsa.etcd.KvMessages.RangeResponse;
+import io.balsa.etcd.call.CallKind;
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,9 +41,9 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     void connect() {
         channel.freezeTime();
         final List<ApiMethod<?, ?>> methods = List.of(
-                method("/unary", MethodDescriptor.MethodType.UNARY),
-                method("/v3/both", MethodDescriptor.MethodType.BIDI_STREAMING),
-                method("/stream", MethodDescriptor.MethodType.SERVER_STREAMING));
+                method("/unary", CallKind.UNARY),
+                method("/v3/both", CallKind.BIDI_STREAM),
+                method("/stream", CallKind.SERVER_STREAM));
         HttpCalls.serve(channel, 1 << 20, memory, HttpCalls.byPath(methods), Map.of());
     }
 
@@ -262,7 +262,7 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
         isCancelled = true;
     }
 
-    private ApiMethod<?, ?> method(final String path, final MethodDescriptor.MethodType kind) {
+    private ApiMethod<?, ?> method(final String path, final CallKind kind) {
         return ApiMethod.streaming(path, kind, path, RangeRequest.class, RangeResponse.class, call -> {
             calls.add(call);
             return this;

@@ -12,6 +12,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.InvalidMessageException;
@@ -157,6 +158,12 @@ final class MessagesTest {
         final byte[] bytes = new byte[1 + random.nextInt(300)];
         random.nextBytes(bytes);
         return bytes;
+    }
+
+    @Test
+    void shouldNumberTheStatusCodesLikeGrpc() {
+        assertThat(io.grpc.Status.Code.values())
+                .allMatch(code -> Status.Code.valueOf(code.name()).value() == code.value());
     }
 
     @Test

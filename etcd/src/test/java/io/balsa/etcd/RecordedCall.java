@@ -2,7 +2,7 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.memory.CallMemory;
 import io.balsa.etcd.memory.MessageMemory;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.util.List;
 import java.util.Vector;
 import java.util.concurrent.CompletableFuture;

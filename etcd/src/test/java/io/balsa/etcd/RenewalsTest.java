@@ -9,7 +9,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -23,7 +23,7 @@ final class FlagTranslation {
     private static final Pattern NEEDLESS = Pattern.compile(
             "(experimental-)?(backend-.*|compaction-.*|enable-lease-checkpoint.*|.*defrag.*"
                     + "|initial-corrupt-check|corrupt-check-time|compact-hash-check-.*|txn-mode-.*|initial-election-tick-advance"
-                    + "|initial-cluster-state|pre-vote|strict-reconfig-check|enable-grpc-gateway|metrics|max-(wals|snapshots)|v2-deprecation"
+                    + "|pre-vote|strict-reconfig-check|enable-grpc-gateway|metrics|max-(wals|snapshots)|v2-deprecation"
                     + "|discovery-fallback|proxy-.*|unsupported-arch|self-signed-cert-validity|peer-client-cert-auth|snapshot-count)");
 
     /** Advice by the pattern of a flag. */
@@ -82,6 +82,10 @@ final class FlagTranslation {
                 + peers.keySet());
         warn(
                 "compare members with 'etcdctl member list': etcd does not update --initial-cluster. All nodes need the same list");
+        if (take("initial-cluster-state", "new").equals("existing")) {
+            warn(
+                    "these ids are for the move of a whole cluster; a node that joins a running Balsa cluster needs: balsa cluster join");
+        }
         set("cluster.id", clusterId);
         set("node.id", nodeId);
         set("members", members.stream().map(Member::toString).collect(Collectors.joining(",")));

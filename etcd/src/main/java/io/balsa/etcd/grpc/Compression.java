@@ -1,6 +1,6 @@
 package io.balsa.etcd.grpc;
 
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 import java.io.ByteArrayInputStream;
@@ -18,7 +18,7 @@ final class Compression {
      * Returns the original bytes of a request. Decompression stops after the given number of bytes, because a short compressed request can
      * expand to a very large size.
      *
-     * @throws io.grpc.StatusRuntimeException if the headers do not name gzip, or the request is damaged
+     * @throws io.balsa.etcd.call.StatusException if the headers do not name gzip, or the request is damaged
      */
     static byte[] decompress(final Http2Headers headers, final byte[] request, final int mostBytes) {
         final String method = headers.get(NAME, "identity").toString();

@@ -3,7 +3,7 @@ package io.balsa.etcd.grpc;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -92,7 +92,7 @@ final class FrameWriter {
     void end(final int streamId, final boolean isStarted, final Status status) {
         final byte[] result = status.isOk()
                 ? SUCCESS
-                : fields("grpc-status", Integer.toString(status.getCode().value()), "grpc-message", escaped(status));
+                : fields("grpc-status", Integer.toString(status.code().value()), "grpc-message", escaped(status));
         headers(streamId, Http2Flags.END_STREAM, isStarted ? NOTHING : START, result);
     }
 
@@ -139,9 +139,8 @@ final class FrameWriter {
     }
 
     private static String escaped(final Status status) {
-        final byte[] bytes = status.getDescription() == null
-                ? NOTHING
-                : status.getDescription().getBytes(UTF_8);
+        final byte[] bytes =
+                status.description() == null ? NOTHING : status.description().getBytes(UTF_8);
         final StringBuilder text = new StringBuilder();
         for (int i = 0; i < Math.min(bytes.length, MAX_DESCRIPTION_BYTES); i++) {
             if (bytes[i] >= ' ' && bytes[i] <= '~' && bytes[i] != '%') {

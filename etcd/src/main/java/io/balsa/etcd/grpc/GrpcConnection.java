@@ -1,6 +1,6 @@
 package io.balsa.etcd.grpc;
 
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,9 +1,9 @@
 package io.balsa.etcd.grpc;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.MessageRoom;
 import io.balsa.etcd.memory.Spool;
-import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Error;
@@ -192,7 +192,7 @@ public final class GrpcStream {
     /**
      * Counts the memory of a request that the listener keeps for later.
      *
-     * @throws io.grpc.StatusRuntimeException if there is no memory
+     * @throws io.balsa.etcd.call.StatusException if there is no memory
      */
     public void holdRequests(final int bytes) {
         final MessageRoom all = memory().requests();
@@ -446,8 +446,8 @@ public final class GrpcStream {
 
     /** Logs an unexpected exception, and adds its text to the status for the client. */
     private Status described(final Status status) {
-        final Throwable cause = status.getCause();
-        if (cause == null || status.getDescription() != null) {
+        final Throwable cause = status.cause();
+        if (cause == null || status.description() != null) {
             return status;
         }
         LOGGER.log(System.Logger.Level.WARNING, "a call fails: method=" + headers.path(), cause);

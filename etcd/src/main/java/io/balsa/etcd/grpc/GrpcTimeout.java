@@ -1,6 +1,6 @@
 package io.balsa.etcd.grpc;
 
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ final class GrpcTimeout {
 
     private GrpcTimeout() {}
 
-    /** @throws io.grpc.StatusRuntimeException if the value is malformed */
+    /** @throws io.balsa.etcd.call.StatusException if the value is malformed */
     static long toNanos(final CharSequence value) {
         final int digits = value.length() - 1;
         boolean isValid = digits > 0 && digits <= MAX_DIGITS && LETTERS.indexOf(value.charAt(digits)) >= 0;

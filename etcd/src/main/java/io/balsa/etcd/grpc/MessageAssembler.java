@@ -1,7 +1,7 @@
 package io.balsa.etcd.grpc;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
-import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ final class MessageAssembler {
      * Reads bytes from {@code data}, and stops at the end of the current request.
      *
      * @return the request, or null if it is not complete yet
-     * @throws io.grpc.StatusRuntimeException if the request is too long or cannot be decompressed, or there is no memory for it
+     * @throws io.balsa.etcd.call.StatusException if the request is too long or cannot be decompressed, or there is no memory for it
      */
     byte @Nullable [] read(final ByteBuf data) {
         while (prefixBytes < PREFIX_LENGTH) {

@@ -1,6 +1,6 @@
 package io.balsa.etcd.memory;
 
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.balsa.etcd.memory;
 
+import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.statemachine.StateMemory;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -50,7 +50,7 @@ public final class MessageMemory {
     }
 
     /** Returns the error for a call that gets no memory. Clients of etcd recognize its text. */
-    public static StatusRuntimeException refusal() {
+    public static StatusException refusal() {
         return Status.RESOURCE_EXHAUSTED
                 .withDescription("etcdserver: too many requests")
                 .asRuntimeException();

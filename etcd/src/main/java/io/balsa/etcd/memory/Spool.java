@@ -1,7 +1,7 @@
 package io.balsa.etcd.memory;
 
 import io.balsa.statemachine.StateMemory;
-import io.grpc.Status;
+import io.balsa.etcd.call.Status;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
