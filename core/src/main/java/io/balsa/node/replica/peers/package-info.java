@@ -8,6 +8,8 @@
  *                  unchanged entries                                                LogStore.appendFrames
  * </pre>
  *
+ * <p>On a host with many groups, a {@code PeerRouter} stands before the transport, and gives each replica {@code ReplicaLinks} instead.
+ *
  * <p>These classes use no sockets and hold no rule of Raft. They check the bytes of a message and forward it. The core decides which
  * leader, candidate and entries to accept.
  */

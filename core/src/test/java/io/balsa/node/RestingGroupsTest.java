@@ -1,0 +1,310 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.consensus.Role;
+import io.balsa.disk.SimDisk;
+import io.balsa.monitoring.Metric;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.NodeIdentity;
+import io.balsa.network.Transport;
+import io.balsa.network.inprocess.InProcessNetwork;
+import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
+import java.nio.channels.spi.SelectorProvider;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Three hosts with the default timeouts, in simulated time. No client wakes their groups. */
+class RestingGroupsTest {
+    private static final long TICK_NS = 10_000_000;
+    private static final int ELECTION_TICKS = 40;
+    private static final int BEAT_TICKS = 8;
+
+    private final InProcessNetwork network = new InProcessNetwork(1 << 17, 1, 2, 3);
+    private final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
+    private final Member[] members = IntStream.of(1, 2, 3)
+            .mapToObj(id -> new Member(id, "127.0.0.1", Ports.free(), Ports.free()))
+            .toArray(Member[]::new);
+    private final Map<Integer, RaftHost> hosts = new TreeMap<>();
+    private final List<NetworkCounters> traffic = new ArrayList<>();
+    private final Random random = new Random(1);
+
+    private UnaryOperator<NodeConfig.Builder> settings = config -> config;
+    private IntSupplier otherWork = () -> 0;
+    private int groupCount;
+    private int pausedId;
+    private long nowNs;
+
+    @AfterEach
+    void stopAll() {
+        List.copyOf(hosts.keySet()).forEach(this::kill);
+    }
+
+    @Test
+    void shouldSendOnlyBeatsAlsoWhileAHostIsDown() {
+        settings = config -> config.set(NodeSetting.ZONE, 1);
+        create(20, 1, 2, 3);
+        assertRest();
+
+        kill(3);
+        assertRest();
+        start(3);
+        assertRest();
+    }
+
+    @Thorough
+    @Test
+    void shouldElectThousandsOfLeadersAfterAKillAndAfterARestart() {
+        create(Integer.getInteger("balsa.groups", 2_000), 1, 2, 3);
+        assertRest();
+
+        kill(3);
+        final int afterKill = ticksUntil(this::areAllLed);
+        stopAll();
+        IntStream.of(1, 2, 3).forEach(this::start);
+        final int afterRestart = ticksUntil(this::areAllLed);
+
+        System.out.println("ticks: afterKill=" + afterKill + ", afterRestart=" + afterRestart);
+        assertThat(afterKill).isLessThan(300);
+        assertThat(afterRestart).isLessThan(500);
+    }
+
+    @Test
+    void shouldReplaceAPausedHostAndShowThatItsStateIsOld() {
+        create(20, 1, 2, 3);
+        assertRest();
+        assertThat(replicas(0)).allMatch(group -> group.status().stateAgeNs() <= BEAT_TICKS * TICK_NS);
+
+        pausedId = leaderId(0);
+        final long pauseNs = ticksUntil(this::areAllLed) * TICK_NS;
+        assertThat(hosts.get(pausedId).group(0).status().stateAgeNs()).isGreaterThanOrEqualTo(pauseNs);
+        pausedId = 0;
+        assertRest();
+    }
+
+    @Test
+    void shouldWaitForTheLeaseWhenARestingLeaderIsRemoved() {
+        create(1, 1, 2, 3);
+        assertRest();
+        final int leaderId = leaderId(0);
+        final List<RaftGroup> followers = replicas(0)
+                .filter(group -> group.status().role() == Role.FOLLOWER)
+                .toList();
+
+        final CompletableFuture<Void> removed = hosts.get(leaderId).remove(0);
+        final int ticks = ticksUntil(
+                () -> followers.stream().anyMatch(group -> group.status().leaderId() != leaderId));
+
+        assertThat(removed).isCompleted();
+        assertThat(ticks).as("the ticks of the rest do not count").isGreaterThanOrEqualTo(ELECTION_TICKS - 1);
+        ticksUntil(() -> followers.stream().anyMatch(group -> group.status().role() == Role.LEADER));
+    }
+
+    @Thorough
+    @Test
+    void shouldNeverTellTwoListenersThatTheyLead() {
+        create(300, 1, 2, 3);
+        assertRest();
+        final int[] leaders = new int[groupCount];
+        final List<Integer> overlaps = new ArrayList<>();
+        IntStream.range(0, groupCount).forEach(id -> replicas(id)
+                .forEach(group -> group.addLeadershipListener(new LeadershipListener() {
+                    @Override
+                    public void onLeading(final long term) {
+                        if (leaders[id]++ > 0) {
+                            overlaps.add(id);
+                        }
+                    }
+
+                    @Override
+                    public void onFollowing() {
+                        leaders[id]--;
+                    }
+                })));
+        run(2 * ELECTION_TICKS);
+        assertThat(leaders).containsOnly(1);
+
+        network.cut(1, 2);
+        network.cut(1, 3);
+        run(ELECTION_TICKS);
+        ticksUntil(() -> IntStream.of(leaders).allMatch(count -> count == 1));
+
+        assertThat(overlaps).isEmpty();
+    }
+
+    @Thorough
+    @Test
+    void shouldHandOverToAPreferredHostThatCreatesItsGroupsLate() {
+        settings = config -> config.preferredLeaders(3);
+        start(3);
+        create(5, 1, 2);
+        run(10 * ELECTION_TICKS);
+
+        create(5, 3);
+
+        ticksUntil(() -> IntStream.range(0, groupCount).allMatch(id -> leaderId(id) == 3));
+        assertRest();
+    }
+
+    @Test
+    void shouldNotVoteWithAnEmptiedDiskWhileAVoterIsDown() {
+        create(5, 1, 2, 3);
+        assertRest();
+        stopAll();
+        disks[2] = new SimDisk();
+
+        start(1);
+        create(5, 3);
+        run(10 * ELECTION_TICKS);
+
+        assertThat(IntStream.range(0, groupCount).map(this::leaderId)).containsOnly(0);
+        start(2);
+        assertRest();
+    }
+
+    @Test
+    void shouldKeepItsHeartbeatsForAMemberThatIsARaftNode() {
+        create(1, 1, 2);
+        assertRest();
+        final int leaderId = leaderId(0);
+
+        try (RaftNode node = RaftNode.launch(new Surroundings(3), config(3), new NumberLog(1), (nodeId, error) -> {})) {
+            otherWork = node::doWork;
+            ticksUntil(() -> node.status().appliedIndex() > 0);
+            for (int i = 0; i < 5 * ELECTION_TICKS; i++) {
+                run(1);
+                assertThat(node.status().leaderId()).isEqualTo(leaderId);
+            }
+        }
+    }
+
+    private void assertRest() {
+        ticksUntil(this::areAllLed);
+        run(5 * ELECTION_TICKS + groupCount / 10);
+        final long before = sentMessages();
+        run(20 * BEAT_TICKS);
+
+        assertThat(sentMessages() - before).isEqualTo(20L * hosts.size() * (hosts.size() - 1));
+        assertThat(areAllLed()).isTrue();
+        assertThat(hosts.values().stream().flatMap(host -> host.metrics().stream()))
+                .filteredOn(metric -> metric.name().equals("balsa_groups_awake"))
+                .extracting(metric -> ((Metric.Gauge) metric).value().getAsDouble())
+                .containsOnly(0.0);
+    }
+
+    private long sentMessages() {
+        return traffic.stream()
+                .mapToLong(counters -> counters.get(NetworkCounter.MESSAGES_SENT))
+                .sum();
+    }
+
+    private boolean areAllLed() {
+        return IntStream.range(0, groupCount).allMatch(id -> {
+            final int leaderId = leaderId(id);
+            return hosts.containsKey(leaderId)
+                    && leaderId != pausedId
+                    && replicas(id)
+                            .map(RaftGroup::status)
+                            .allMatch(status ->
+                                    status.leaderId() == leaderId && status.appliedIndex() == status.lastIndex());
+        });
+    }
+
+    private int leaderId(final int groupId) {
+        return replicas(groupId).findFirst().orElseThrow().status().leaderId();
+    }
+
+    private Stream<RaftGroup> replicas(final int groupId) {
+        return running().map(host -> host.group(groupId));
+    }
+
+    private Stream<RaftHost> running() {
+        return hosts.values().stream().filter(host -> host.config().nodeId() != pausedId);
+    }
+
+    private void create(final int count, final int... hostIds) {
+        groupCount = count;
+        final List<CompletableFuture<Void>> created = new ArrayList<>();
+        for (final int hostId : hostIds) {
+            start(hostId);
+            IntStream.range(0, count)
+                    .forEach(id -> created.add(hosts.get(hostId).create(id, 1, 2, 3)));
+        }
+        ticksUntil(() -> created.stream().allMatch(CompletableFuture::isDone));
+    }
+
+    private NodeConfig config(final int hostId) {
+        return settings.apply(NodeConfig.builder()
+                        .clusterId(1)
+                        .nodeId(hostId)
+                        .members(members)
+                        .dataDirectory(Path.of("/data"))
+                        .threadingMode(ThreadingMode.INVOKER)
+                        .set(NodeSetting.SEGMENT_BYTES, 1 << 20))
+                .build();
+    }
+
+    private void start(final int hostId) {
+        hosts.computeIfAbsent(
+                hostId,
+                id -> RaftHost.launch(
+                        new Surroundings(id), config(id), groupId -> new NumberLog(1), (nodeId, error) -> {}));
+    }
+
+    /** A host without threads hands nothing over when it closes. */
+    private void kill(final int hostId) {
+        try (RaftHost host = hosts.remove(hostId)) {
+            assertThat(host.failure()).isNull();
+        }
+    }
+
+    private int ticksUntil(final BooleanSupplier condition) {
+        int ticks = 0;
+        for (; !condition.getAsBoolean(); ticks++) {
+            assertThat(ticks).as("ticks of waiting").isLessThan(50 * ELECTION_TICKS);
+            run(1);
+        }
+        return ticks;
+    }
+
+    private void run(final int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            nowNs += TICK_NS;
+            for (int idleRounds = 0; idleRounds < 2; ) {
+                idleRounds += running().mapToInt(RaftHost::doWork).sum() + otherWork.getAsInt() == 0 ? 1 : 0;
+            }
+        }
+    }
+
+    private final class Surroundings extends SteppedEnvironment {
+        Surroundings(final int hostId) {
+            super(disks[hostId - 1], () -> nowNs, random::nextLong, SelectorProvider.provider());
+        }
+
+        @Override
+        public Transport openTransport(
+                final NodeConfig config,
+                final NodeIdentity identity,
+                final FrameHandler handler,
+                final int maxMessageLength,
+                final NetworkCounters counters) {
+            traffic.add(counters);
+            return network.join(config.nodeId(), handler, counters, () -> {});
+        }
+    }
+}
