@@ -124,7 +124,7 @@ public final class DataDirectory implements AutoCloseable {
         return identity;
     }
 
-    /** Returns the stored first members. The first release did not store them. */
+    /** Returns the stored first members; empty if they are not known. */
     public int[] firstMembers() throws IOException {
         return IdentityFile.read(disk, path).firstMembers();
     }

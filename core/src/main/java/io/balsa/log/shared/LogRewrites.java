@@ -28,19 +28,14 @@ import java.util.function.LongConsumer;
 public final class LogRewrites {
     private LogRewrites() {}
 
-    /**
-     * Turns the directory of a stopped node into that of a host with group 0. The new {@code node.id} is the switch.
-     *
-     * @param firstMembers in ascending order; may be empty if the directory stores them
-     */
-    public static void convert(final Disk disk, final Path path, final int[] firstMembers, final LogConfig config, final LongConsumer progress) {
+    /** Turns the directory of a stopped node into that of a host with group 0. The new {@code node.id} is the switch. */
+    public static void convert(final Disk disk, final Path path, final LogConfig config, final LongConsumer progress) {
         if (!HostLayout.isAt(disk, path)) {
-            final StorageIdentity owner = DirectoryInspector.identityOf(disk, path);
             if (DirectoryInspector.isOfWitness(disk, path)) {
                 throw new StorageException("a host cannot be a witness: path=" + path + "; keep this member as a RaftNode");
             }
-            try (DataDirectory node = DataDirectory.open(disk, path, owner.clusterId(), owner.nodeId(), owner.incarnation(), config, firstMembers)) {
-                final HostLayout layout = new HostLayout(disk, path, owner, false, 1);
+            try (DataDirectory node = DataDirectory.openExisting(disk, path, config)) {
+                final HostLayout layout = new HostLayout(disk, path, node.identity(), false, 1);
                 copyNode(node, layout, config, progress);
                 layout.write(true);
             } catch (final IOException e) {
@@ -56,7 +51,7 @@ public final class LogRewrites {
         final int[] members = node.firstMembers();
         if (members.length == 0) {
             throw new StorageException("the directory does not store the first members of its cluster: path=" + node.path()
-                    + "; name their node ids with --first-members");
+                    + "; start and stop the node once, then try again");
         }
         try (SegmentedLog log = node.openLog();
                 LogBuilder builder = new LogBuilder(layout, 0, layout.logOf(0), config)) {

@@ -194,7 +194,7 @@ class LogRewritesTest {
     }
 
     private static void convert(final Disk on) {
-        LogRewrites.convert(on, ROOT, new int[0], SIZES, bytes -> {});
+        LogRewrites.convert(on, ROOT, SIZES, bytes -> {});
     }
 
     private static boolean repair(final Disk on) {

@@ -4,7 +4,6 @@ import io.balsa.archive.ArchiveCheck;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
 import io.balsa.backup.LogHistory;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
@@ -20,10 +19,8 @@ import io.balsa.log.shared.LogRewrites;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -230,19 +227,12 @@ public final class LogProgram {
             description = "Turn the data directory of a stopped RaftNode into that of a RaftHost with group 0. Needs space for a copy"
                     + " of the log. After an interruption, run it again. Earlier releases cannot read the result.")
     int convert(
-            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
-            @Option(names = "--first-members", paramLabel = "ID", split = ",",
-                            description = "The node ids with which the cluster began, if the directory does not store them.")
-                    final int @Nullable [] firstMembers) {
+            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory) {
         final Path path = requireDirectory(directory);
         if (hostAt(path) == null) {
             Stream.concat(Stream.of(Damage.LOG_DIRECTORY), HostLayout.GROUP_FOLDERS.stream()).map(path::resolve).forEach(LogProgram::requireMovable);
         }
-        final int[] members = firstMembers == null ? new int[0] : IntStream.of(firstMembers).sorted().distinct().toArray();
-        if (members.length > 0 && (members[0] < 1 || members.length > Membership.MAX_MEMBERS)) {
-            throw new IllegalArgumentException("not the node ids of a cluster: --first-members=" + Arrays.toString(members));
-        }
-        LogRewrites.convert(disk, path, members, LogConfig.defaults(), newProgress());
+        LogRewrites.convert(disk, path, LogConfig.defaults(), newProgress());
         out.println(asJson ? Json.line(Json.object().put("directory", path.toString()).put("group", 0))
                 : "converted: dir=" + path + "; start a RaftHost, which has the data as group 0");
         return CommandLine.ExitCode.OK;
