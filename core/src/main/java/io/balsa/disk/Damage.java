@@ -58,7 +58,8 @@ public final class Damage {
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
             final boolean isShared = parent.resolve("../..").normalize().endsWith(LOOPS_DIRECTORY);
             return "nothing was changed; the command scripts/log repair "
-                    + PathText.quoted(parent.resolve(isShared ? "../../.." : "..").normalize())
+                    + PathText.quoted(
+                            parent.resolve(isShared ? "../../.." : "..").normalize())
                     + " removes the damaged part of the log and the entries after it."
                     + " The node then gets the removed entries from the other members";
         }

@@ -16,6 +16,7 @@ public final class Folders {
     /** Writes the content of a new folder, and syncs it. */
     @FunctionalInterface
     public interface Content {
+        /** Fills an empty folder. */
         void writeTo(Path folder) throws IOException;
     }
 
@@ -24,7 +25,8 @@ public final class Folders {
         final Path unfinished = folder.resolveSibling(folder.getFileName() + ".unfinished");
         for (final Path path : List.of(folder, unfinished)) {
             if (disk.isTaken(path)) {
-                throw new StorageException("the folder already exists: path=" + path + "; delete it, or choose another name");
+                throw new StorageException(
+                        "the folder already exists: path=" + path + "; delete it, or choose another name");
             }
         }
         try {
@@ -44,7 +46,8 @@ public final class Folders {
     }
 
     /** Durably copies a folder with its content, if it exists. */
-    public static void copy(final Disk disk, final Path from, final Path to, final LongConsumer progress) throws IOException {
+    public static void copy(final Disk disk, final Path from, final Path to, final LongConsumer progress)
+            throws IOException {
         if (disk.isDirectory(from)) {
             disk.createDirectories(to);
             for (final Path inner : disk.list(from)) {

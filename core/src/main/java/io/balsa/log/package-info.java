@@ -1,6 +1,6 @@
 /**
  * The log, the hard state and the data directory that contains them. This package has the interfaces. The subpackages build on each
- * other: {@code format}, {@code state}, {@code segment}, {@code directory}.
+ * other: {@code format}, {@code state}, {@code segment}, {@code directory}, and {@code shared} for hosts with many groups.
  *
  * <p>{@code DataDirectory} opens everything. {@code SegmentedLog} is the log. {@code LogSyncAgent}
  * syncs it, while a {@link io.balsa.log.segment.SegmentAgent} prepares its next segment. {@link io.balsa.log.directory.LogInspector} and

@@ -388,7 +388,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     static void refuseLeftovers(final Disk disk, final Path path, final Path file) {
-        for (final Path leftover : List.of(StateFile.HARD_STATE.pathIn(path), logOf(path), path.resolve(Damage.LOOPS_DIRECTORY))) {
+        for (final Path leftover :
+                List.of(StateFile.HARD_STATE.pathIn(path), logOf(path), path.resolve(Damage.LOOPS_DIRECTORY))) {
             if (disk.exists(leftover)) {
                 throw Damage.missing(file, leftover.toString());
             }

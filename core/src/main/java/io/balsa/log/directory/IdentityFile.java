@@ -36,7 +36,8 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
     /** The format of a {@link HostDirectory}. Its other files have the same layout as in format 1, and keep that number. */
     private static final int HOST_FORMAT = 2;
 
-    IdentityFile(final StorageIdentity identity, final boolean complete, final int[] firstMembers, final boolean isWitness) {
+    IdentityFile(
+            final StorageIdentity identity, final boolean complete, final int[] firstMembers, final boolean isWitness) {
         this(identity, complete, firstMembers, isWitness, 0);
     }
 

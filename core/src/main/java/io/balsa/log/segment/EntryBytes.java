@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds bytes inside the entries of a {@link QueuedLog}, usually without a search. The caller verifies the bytes.
  *
- * <p>A <em>place</em> is an offset in the entry's segment. If the entry still waited in the queue when the place was taken, the place is the
- * negated offset in the entry.
+ * <p>A <em>place</em> is an offset in the entry's segment. If the entry still waited in the queue when the place was taken, the place is
+ * the negated offset in the entry.
  *
  * <p>Threading: the appender. Ownership: {@link #buffer} is borrowed until the next call of this object or the log.
  */
@@ -51,7 +51,8 @@ public final class EntryBytes {
         final LogSegment segment = pin(index);
         final boolean isActive = segment == tail.segment();
         if (place < 0 && index != searchedIndex) {
-            searchedOffset = isActive ? tail.offsetOf(index) : segment.offsetOf(index, segment.buffer(), segment.capacity());
+            searchedOffset =
+                    isActive ? tail.offsetOf(index) : segment.offsetOf(index, segment.buffer(), segment.capacity());
             searchedIndex = index;
         }
         final int offset = place < 0 ? searchedOffset - place : place;

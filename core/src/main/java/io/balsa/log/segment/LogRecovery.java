@@ -76,7 +76,12 @@ final class LogRecovery {
     private long lastIndex;
     private long lastTerm;
 
-    private LogRecovery(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer consumer) {
+    private LogRecovery(
+            final Disk disk,
+            final Path directory,
+            final StorageIdentity identity,
+            final LogConfig config,
+            final EntryConsumer consumer) {
         this.disk = disk;
         this.directory = directory;
         this.identity = identity;
@@ -91,7 +96,11 @@ final class LogRecovery {
      * @throws StorageException if the log is damaged or cannot be read; the message has file, offset, expected and found value
      */
     static LogRecovery recover(
-            final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer consumer) {
+            final Disk disk,
+            final Path directory,
+            final StorageIdentity identity,
+            final LogConfig config,
+            final EntryConsumer consumer) {
         final LogRecovery recovery = new LogRecovery(disk, directory, identity, config, consumer);
         boolean done = false;
         try {

@@ -105,7 +105,11 @@ public final class SegmentedLog implements DurableLog {
 
     /** Opens the log, and passes each entry to {@code entries} while it is verified. */
     public static SegmentedLog open(
-            final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config, final EntryConsumer entries) {
+            final Disk disk,
+            final Path directory,
+            final StorageIdentity identity,
+            final LogConfig config,
+            final EntryConsumer entries) {
         return new SegmentedLog(directory, config, LogRecovery.recover(disk, directory, identity, config, entries));
     }
 

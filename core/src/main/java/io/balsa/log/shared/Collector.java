@@ -67,7 +67,11 @@ final class Collector {
     private long liveBytesAfterRound;
 
     /** @param groups all groups and tombstones; the list never shrinks */
-    Collector(final LogParts parts, final List<StoredGroup> groups, final SharedLogConfig config, final LongSupplier freeBytes) {
+    Collector(
+            final LogParts parts,
+            final List<StoredGroup> groups,
+            final SharedLogConfig config,
+            final LongSupplier freeBytes) {
         this.parts = parts;
         this.groups = groups;
         this.config = config;
@@ -194,7 +198,8 @@ final class Collector {
     private void copy() {
         final long beforeBytes = writer.writtenBytes();
         // Keep pace with the new entries.
-        leftBytes = Math.min(STEP_BYTES + beforeBytes - writtenBytes, config.log().bufferBytes());
+        leftBytes =
+                Math.min(STEP_BYTES + beforeBytes - writtenBytes, config.log().bufferBytes());
         while (nextGroup < groups.size() && tryCopy(groups.get(nextGroup))) {
             nextGroup++;
             nextIndex = 0;

@@ -51,7 +51,8 @@ final class EntryAddresses {
             }
             pages[ringSlot(page < firstPage ? --firstPage : endPage++)] = pool.take();
         }
-        pool.put(pages[ringSlot(page)], (int) (index % SLOTS), position << Integer.SIZE | Integer.toUnsignedLong(place));
+        pool.put(
+                pages[ringSlot(page)], (int) (index % SLOTS), position << Integer.SIZE | Integer.toUnsignedLong(place));
     }
 
     /** Releases the pages that are outside a range of indexes, which may be empty. */

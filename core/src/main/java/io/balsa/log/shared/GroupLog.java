@@ -21,17 +21,28 @@ final class GroupLog implements ReplicaLog {
 
     @Override
     public void append(
-            final long index, final long term, final int type, final DirectBuffer payload, final int offset, final int length) {
+            final long index,
+            final long term,
+            final int type,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
         requireNext(index, length);
         writer.append(group, term, type, payload, offset, length);
     }
 
     @Override
     public void appendFrames(
-            final long firstIndex, final int entryCount, final DirectBuffer frames, final int offset, final int length) {
+            final long firstIndex,
+            final int entryCount,
+            final DirectBuffer frames,
+            final int offset,
+            final int length) {
         int at = offset;
         for (int i = 0; i < entryCount; i++) {
-            requireNext(EntryFrame.index(frames, at), EntryFrame.wholeLength(frames, at, offset + length - at) - EntryFrame.HEADER_LENGTH);
+            requireNext(
+                    EntryFrame.index(frames, at),
+                    EntryFrame.wholeLength(frames, at, offset + length - at) - EntryFrame.HEADER_LENGTH);
             final int frameBytes = Records.frameBytes(frames, at);
             writer.appendFrame(group, frames, at, frameBytes);
             at += frameBytes;
@@ -46,8 +57,8 @@ final class GroupLog implements ReplicaLog {
     private void require(final String name, final long value, final long least, final long most) {
         group.requirePresent();
         if (value < least || value > most) {
-            throw new IllegalArgumentException(
-                    name + " out of range: group=" + group.id + ", " + name + "=" + value + ", least=" + least + ", most=" + most);
+            throw new IllegalArgumentException(name + " out of range: group=" + group.id + ", " + name + "=" + value
+                    + ", least=" + least + ", most=" + most);
         }
     }
 
@@ -61,7 +72,8 @@ final class GroupLog implements ReplicaLog {
     public long compactPrefix(final long firstIndexToKeep) {
         if (firstIndexToKeep > firstIndex()) {
             read(parts.ranges(), firstIndexToKeep - 1, 1, 1);
-            writer.keep(group, firstIndexToKeep - 1, EntryFrame.term(parts.ranges().frames(), 0), lastIndex());
+            writer.keep(
+                    group, firstIndexToKeep - 1, EntryFrame.term(parts.ranges().frames(), 0), lastIndex());
         }
         return firstIndex();
     }
@@ -210,37 +222,37 @@ final class GroupLog implements ReplicaLog {
             readCount = reader.readCount();
         }
 
-    @Override
-    public DirectBuffer buffer() {
-        if (readCount != reader.readCount()) {
- load(index);
-}
-return reader.frames();
-    }
+        @Override
+        public DirectBuffer buffer() {
+            if (readCount != reader.readCount()) {
+                load(index);
+            }
+            return reader.frames();
+        }
 
-    @Override
-    public long index() {
-        return index;
-    }
+        @Override
+        public long index() {
+            return index;
+        }
 
-    @Override
-    public long term() {
-        return EntryFrame.term(buffer(), 0);
-    }
+        @Override
+        public long term() {
+            return EntryFrame.term(buffer(), 0);
+        }
 
-    @Override
-    public int type() {
-        return EntryFrame.type(buffer(), 0);
-    }
+        @Override
+        public int type() {
+            return EntryFrame.type(buffer(), 0);
+        }
 
-    @Override
-    public int payloadOffset() {
-        return EntryFrame.HEADER_LENGTH;
-    }
+        @Override
+        public int payloadOffset() {
+            return EntryFrame.HEADER_LENGTH;
+        }
 
-    @Override
-    public int payloadLength() {
-        return EntryFrame.length(buffer(), 0) - EntryFrame.HEADER_LENGTH;
+        @Override
+        public int payloadLength() {
+            return EntryFrame.length(buffer(), 0) - EntryFrame.HEADER_LENGTH;
+        }
     }
-}
 }

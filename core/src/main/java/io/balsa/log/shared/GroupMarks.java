@@ -30,8 +30,8 @@ final class GroupMarks implements ReplicaState {
     @Override
     public void store(final long term, final int votedFor) {
         requireLater(term, votedFor);
-group.term = term;
-group.votedFor = votedFor;
+        group.term = term;
+        group.votedFor = votedFor;
         parts.writer().onChanged(group);
     }
 
@@ -59,7 +59,7 @@ group.votedFor = votedFor;
     @Override
     public void writeMembership(final long index, final long term) {
         group.membershipIndex = index;
-group.membershipTerm = term;
+        group.membershipTerm = term;
         parts.writer().onChanged(group);
     }
 
@@ -72,7 +72,7 @@ group.membershipTerm = term;
     public void writeOrigin(final OriginMark mark) {
         group.origin = mark;
         parts.writer().onChanged(group);
-originTicket = group.changeTicket;
+        originTicket = group.changeTicket;
     }
 
     @Override

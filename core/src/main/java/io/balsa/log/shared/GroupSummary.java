@@ -10,14 +10,33 @@ public record GroupSummary(
         int id, int[] firstMembers, boolean isRemoved, long baseIndex, long baseTerm, long lastIndex, Marks marks) {
     /** The content of a {@link ReplicaState}. */
     public record Marks(
-            long term, int votedFor, long lostIndex, long membershipIndex, long membershipTerm, OriginMark origin, Map<Integer, Long> peers) {
+            long term,
+            int votedFor,
+            long lostIndex,
+            long membershipIndex,
+            long membershipTerm,
+            OriginMark origin,
+            Map<Integer, Long> peers) {
         static Marks of(final ReplicaState state) {
-            return new Marks(state.term(), state.votedFor(), state.mustCatchUpTo(), state.membershipIndex(), state.membershipTerm(),
-                    state.readOrigin(), state.readPeers(damaged -> {}));
+            return new Marks(
+                    state.term(),
+                    state.votedFor(),
+                    state.mustCatchUpTo(),
+                    state.membershipIndex(),
+                    state.membershipTerm(),
+                    state.readOrigin(),
+                    state.readPeers(damaged -> {}));
         }
 
         static Marks of(final StoredGroup group, final long lostIndex) {
-            return new Marks(group.term, group.votedFor, lostIndex, group.membershipIndex, group.membershipTerm, group.origin, group.peerIndexes());
+            return new Marks(
+                    group.term,
+                    group.votedFor,
+                    lostIndex,
+                    group.membershipIndex,
+                    group.membershipTerm,
+                    group.origin,
+                    group.peerIndexes());
         }
 
         void writeTo(final ReplicaState state) throws IOException {
@@ -36,6 +55,13 @@ public record GroupSummary(
 
     /** Returns a group that starts from a backup. */
     public static GroupSummary restored(final int id, final int[] members, final long index, final long term) {
-        return new GroupSummary(id, members, false, index, term, index, new Marks(term, 0, 0, 0, 0, OriginMark.restoredAt(index), Map.of()));
+        return new GroupSummary(
+                id,
+                members,
+                false,
+                index,
+                term,
+                index,
+                new Marks(term, 0, 0, 0, 0, OriginMark.restoredAt(index), Map.of()));
     }
 }

@@ -14,14 +14,22 @@ public final class LogBuilder implements AutoCloseable {
     private final SharedLog shared;
 
     /** Replaces the files in {@code directory}. */
-    public LogBuilder(final HostLayout layout, final int loop, final Path directory, final LogConfig config) throws IOException {
+    public LogBuilder(final HostLayout layout, final int loop, final Path directory, final LogConfig config)
+            throws IOException {
         layout.createLog(loop, directory, config);
-        shared = new SharedLog(layout, loop, directory, new SharedLogConfig(config, SyncPolicy.EVERY_BATCH, Long.MAX_VALUE), () -> 0, () -> {});
+        shared = new SharedLog(
+                layout,
+                loop,
+                directory,
+                new SharedLogConfig(config, SyncPolicy.EVERY_BATCH, Long.MAX_VALUE),
+                () -> 0,
+                () -> {});
     }
 
     /** Adds a group or tombstone, and returns the consumer for its entries. */
     public EntryConsumer add(final GroupSummary group) throws IOException {
-        final ReplicaStorage storage = shared.create(group.id(), group.firstMembers(), group.baseIndex(), group.baseTerm());
+        final ReplicaStorage storage =
+                shared.create(group.id(), group.firstMembers(), group.baseIndex(), group.baseTerm());
         group.marks().writeTo(storage.state());
         if (group.isRemoved()) {
             shared.remove(group.id(), () -> {});
@@ -39,8 +47,8 @@ public final class LogBuilder implements AutoCloseable {
     public void close() {
         try (shared) {
             if (shared.sync().failure() == null) {
- shared.syncNow();
-}
+                shared.syncNow();
+            }
         }
     }
 }

@@ -9,4 +9,10 @@ import io.balsa.log.segment.QueuedLog;
  * @param ranges reads for messages and copies
  * @param entries reads for cursors
  */
-record LogParts(QueuedLog log, SyncQueue syncs, RecordWriter writer, EntryBytes source, EntryReader ranges, EntryReader entries) {}
+record LogParts(
+        QueuedLog log,
+        SyncQueue syncs,
+        RecordWriter writer,
+        EntryBytes source,
+        EntryReader ranges,
+        EntryReader entries) {}

@@ -32,7 +32,8 @@ public final class LogRewrites {
     public static void convert(final Disk disk, final Path path, final LogConfig config, final LongConsumer progress) {
         if (!HostLayout.isAt(disk, path)) {
             if (DirectoryInspector.isOfWitness(disk, path)) {
-                throw new StorageException("a host cannot be a witness: path=" + path + "; keep this member as a RaftNode");
+                throw new StorageException(
+                        "a host cannot be a witness: path=" + path + "; keep this member as a RaftNode");
             }
             try (DataDirectory node = DataDirectory.openExisting(disk, path, config)) {
                 final HostLayout layout = new HostLayout(disk, path, node.identity(), false, 1);
@@ -46,22 +47,36 @@ public final class LogRewrites {
         HostDirectory.open(HostLayout.read(disk, path), config).close();
     }
 
-    private static void copyNode(final DataDirectory node, final HostLayout layout, final LogConfig config, final LongConsumer progress)
+    private static void copyNode(
+            final DataDirectory node, final HostLayout layout, final LogConfig config, final LongConsumer progress)
             throws IOException {
         final int[] members = node.firstMembers();
         if (members.length == 0) {
-            throw new StorageException("the directory does not store the first members of its cluster: path=" + node.path()
-                    + "; start and stop the node once, then try again");
+            throw new StorageException("the directory does not store the first members of its cluster: path="
+                    + node.path() + "; start and stop the node once, then try again");
         }
         try (SegmentedLog log = node.openLog();
                 LogBuilder builder = new LogBuilder(layout, 0, layout.logOf(0), config)) {
-            final EntryConsumer target = counted(builder.add(new GroupSummary(
-                    0, members, false, log.baseIndex(), log.baseTerm(), log.lastIndex(), GroupSummary.Marks.of(node.state()))), progress);
+            final EntryConsumer target = counted(
+                    builder.add(new GroupSummary(
+                            0,
+                            members,
+                            false,
+                            log.baseIndex(),
+                            log.baseTerm(),
+                            log.lastIndex(),
+                            GroupSummary.Marks.of(node.state()))),
+                    progress);
             final LogCursor entry = log.newCursor();
             entry.seek(log.firstIndex());
             while (entry.next(log.lastIndex())) {
-                target.onEntry(entry.index(), entry.term(), entry.type(), entry.buffer(),
-                        entry.payloadOffset() - EntryFrame.HEADER_LENGTH, entry.payloadLength());
+                target.onEntry(
+                        entry.index(),
+                        entry.term(),
+                        entry.type(),
+                        entry.buffer(),
+                        entry.payloadOffset() - EntryFrame.HEADER_LENGTH,
+                        entry.payloadLength());
             }
         } catch (final IOException | StorageException e) {
             // The copy may have filled the disk, on which the node must run again.
@@ -71,28 +86,54 @@ public final class LogRewrites {
     }
 
     /** Copies the log, the marks and the snapshots of a group into a new directory of format 1. */
-    public static void extract(final HostLayout layout, final StoredLog stored, final GroupSummary group, final Path to,
-            final LogConfig config, final LongConsumer progress) {
+    public static void extract(
+            final HostLayout layout,
+            final StoredLog stored,
+            final GroupSummary group,
+            final Path to,
+            final LogConfig config,
+            final LongConsumer progress) {
         final Disk disk = layout.disk();
         final StorageIdentity owner = layout.identity();
         Folders.createWhole(disk, to, path -> {
-            try (DataDirectory node = DataDirectory.open(disk, path, owner.clusterId(), owner.nodeId(), owner.incarnation(), config, group.firstMembers());
+            try (DataDirectory node = DataDirectory.open(
+                            disk,
+                            path,
+                            owner.clusterId(),
+                            owner.nodeId(),
+                            owner.incarnation(),
+                            config,
+                            group.firstMembers());
                     SegmentedLog log = node.openLog()) {
                 group.marks().writeTo(node.state());
                 node.state().force();
                 if (group.baseIndex() > 0) {
                     log.restart(group.baseIndex(), group.baseTerm());
                 }
-                stored.forEachEntry(group, 1, Long.MAX_VALUE, counted(
-                        (index, term, type, buffer, offset, length) -> log.appendFrames(index, 1, buffer, offset, EntryFrame.alignedLength(length)),
-                        progress));
+                stored.forEachEntry(
+                        group,
+                        1,
+                        Long.MAX_VALUE,
+                        counted(
+                                (index, term, type, buffer, offset, length) ->
+                                        log.appendFrames(index, 1, buffer, offset, EntryFrame.alignedLength(length)),
+                                progress));
             }
-            Folders.copy(disk, layout.directoryOf(group.id()).resolve(Damage.SNAPSHOT_DIRECTORY), path.resolve(Damage.SNAPSHOT_DIRECTORY), progress);
+            Folders.copy(
+                    disk,
+                    layout.directoryOf(group.id()).resolve(Damage.SNAPSHOT_DIRECTORY),
+                    path.resolve(Damage.SNAPSHOT_DIRECTORY),
+                    progress);
         });
     }
 
     /** Replaces a damaged log with what {@link StoredLog} has found. The caller holds the lock. Returns the folder with the old files. */
-    public static Path repair(final HostLayout layout, final int loop, final StoredLog stored, final LogConfig config, final LongConsumer progress) {
+    public static Path repair(
+            final HostLayout layout,
+            final int loop,
+            final StoredLog stored,
+            final LogConfig config,
+            final LongConsumer progress) {
         LogRepair.refuseWhatIsNoDamage(stored.inspection().segments());
         try {
             try (LogBuilder builder = new LogBuilder(layout, loop, layout.repairedLogOf(loop), config)) {

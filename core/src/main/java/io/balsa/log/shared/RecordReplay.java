@@ -38,7 +38,12 @@ final class RecordReplay implements EntryConsumer {
 
     @Override
     public void onEntry(
-            final long position, final long term, final int type, final DirectBuffer buffer, final int frameOffset, final int payloadLength) {
+            final long position,
+            final long term,
+            final int type,
+            final DirectBuffer buffer,
+            final int frameOffset,
+            final int payloadLength) {
         final int payload = frameOffset + EntryFrame.HEADER_LENGTH;
         final int groupId = buffer.getInt(payload, EntryFrame.BYTE_ORDER);
         Found found = groups.get(groupId);
@@ -50,7 +55,9 @@ final class RecordReplay implements EntryConsumer {
             records.decode(buffer, payload, found.group);
             onState(found, position);
         } else if (type == Records.RUN) {
-            for (int at = payload + Records.CONTENT_OFFSET; at < payload + payloadLength; at += Records.frameBytes(buffer, at)) {
+            for (int at = payload + Records.CONTENT_OFFSET;
+                    at < payload + payloadLength;
+                    at += Records.frameBytes(buffer, at)) {
                 onFrame(found, position, buffer, at);
             }
         } else {
@@ -62,7 +69,9 @@ final class RecordReplay implements EntryConsumer {
     private static void onState(final Found found, final long position) {
         final StoredGroup group = found.group;
         group.statePosition = position;
-        found.heads.tailMap(group.lastIndex == group.baseIndex ? 0 : group.lastIndex, false).clear();
+        found.heads
+                .tailMap(group.lastIndex == group.baseIndex ? 0 : group.lastIndex, false)
+                .clear();
         if (found.heads.isEmpty() || found.previousIndex > group.lastIndex) {
             found.previousTerm = 0;
         }
@@ -72,7 +81,10 @@ final class RecordReplay implements EntryConsumer {
         final long index = EntryFrame.index(buffer, at);
         final long term = EntryFrame.term(buffer, at);
         final int type = EntryFrame.type(buffer, at);
-        if (index != found.previousIndex + 1 || term != found.previousTerm || type == EntryType.NO_OP || type == EntryType.MEMBERSHIP) {
+        if (index != found.previousIndex + 1
+                || term != found.previousTerm
+                || type == EntryType.NO_OP
+                || type == EntryType.MEMBERSHIP) {
             found.heads.put(index, new Head(term, type));
         }
         found.previousIndex = index;
@@ -94,7 +106,9 @@ final class RecordReplay implements EntryConsumer {
             if (before != null && before.getKey() < firstIndex) {
                 group.recovered.add(firstIndex, before.getValue().term(), EntryType.COMMAND);
             }
-            found.heads.tailMap(firstIndex).forEach((index, head) -> group.recovered.add(index, head.term(), head.type()));
+            found.heads
+                    .tailMap(firstIndex)
+                    .forEach((index, head) -> group.recovered.add(index, head.term(), head.type()));
             all.put(group.id, group);
         }
         return all;

@@ -52,7 +52,12 @@ final class RecordWriter {
     }
 
     void append(
-            final StoredGroup group, final long term, final int type, final DirectBuffer payload, final int offset, final int length) {
+            final StoredGroup group,
+            final long term,
+            final int type,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
         final int at = claim(group, EntryFrame.alignedLength(length));
         EntryFrame.putHeader(run, at, length, term, group.lastIndex + 1, type);
         run.putBytes(at + EntryFrame.HEADER_LENGTH, payload, offset, length);

@@ -84,7 +84,8 @@ final class Records {
         group.membershipIndex = decoder.membershipIndex();
         group.membershipTerm = decoder.membershipTerm();
         group.origin = new OriginMark(
-                new Origin(decoder.origin(), decoder.originIndex(), decoder.originTerm()), decoder.originAwaited() != 0);
+                new Origin(decoder.origin(), decoder.originIndex(), decoder.originTerm()),
+                decoder.originAwaited() != 0);
         group.isRemoved = decoder.removed() != 0;
         final GroupStateDecoder.FirstMembersDecoder members = decoder.firstMembers();
         group.firstMembers = new int[members.count()];

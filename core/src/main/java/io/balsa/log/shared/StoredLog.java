@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the files of a shared log, even if they are damaged. It changes nothing and takes no lock.
  *
- * <p>Damage divides the records into <em>stretches</em> of consecutive positions. A lost record may belong to any group, and may be a cut. So
- * the entries of a group are never combined from two stretches. A group is whole if the last stretch has its state and all its entries, and
- * reaches the end of the log. Any other group gets its newest readable state, the longest log of one stretch, and a loss mark.
+ * <p>Damage divides the records into <em>stretches</em> of consecutive positions. A lost record may belong to any group, and may be a cut.
+ * So the entries of a group are never combined from two stretches. A group is whole if the last stretch has its state and all its entries,
+ * and reaches the end of the log. Any other group gets its newest readable state, the longest log of one stretch, and a loss mark.
  *
  * <p>Threading: one owner. Errors: {@link StorageException}.
  */
@@ -53,7 +53,8 @@ public final class StoredLog {
     /** @param progress receives the length of each file that was read */
     public StoredLog(final HostLayout layout, final int loop, final LongConsumer progress) {
         disk = layout.disk();
-        inspection = LogInspector.inspect(disk, layout.logOf(loop), layout.identityOf(loop), () -> NewestSnapshot.NONE, progress);
+        inspection = LogInspector.inspect(
+                disk, layout.logOf(loop), layout.identityOf(loop), () -> NewestSnapshot.NONE, progress);
         for (final SegmentReport segment : inspection.segments()) {
             final SegmentReport.FoundDamage damage = segment.damage();
             endsWithDamage |= damage != null;
@@ -65,9 +66,11 @@ public final class StoredLog {
         Map<Integer, StoredGroup> last = Map.of();
         for (final RecordReplay stretch : stretches) {
             last = stretch.finish();
-            last.forEach((id, view) -> views.computeIfAbsent(id, none -> new ArrayList<>()).add(view));
+            last.forEach((id, view) ->
+                    views.computeIfAbsent(id, none -> new ArrayList<>()).add(view));
         }
-        final boolean hasEnd = !endsWithDamage && inspection.manifestDamage() == null && lastPosition >= inspection.durableIndex();
+        final boolean hasEnd =
+                !endsWithDamage && inspection.manifestDamage() == null && lastPosition >= inspection.durableIndex();
         for (final Map.Entry<Integer, List<StoredGroup>> group : views.entrySet()) {
             final StoredGroup newest = last.get(group.getKey());
             if (hasEnd && newest != null && newest.isWhole()) {
@@ -106,7 +109,10 @@ public final class StoredLog {
             }
             state = view;
             highestIndex = view.lastIndex;
-            if (entries == null || view.isRemoved || !view.origin.equals(entries.origin) || view.lastFoundIndex() >= entries.lastFoundIndex()) {
+            if (entries == null
+                    || view.isRemoved
+                    || !view.origin.equals(entries.origin)
+                    || view.lastFoundIndex() >= entries.lastFoundIndex()) {
                 entries = view;
             }
         }
@@ -123,8 +129,16 @@ public final class StoredLog {
     }
 
     private void add(final StoredGroup state, final StoredGroup entries, final long lostIndex) {
-        groups.put(state.id, new GroupSummary(state.id, state.firstMembers, state.isRemoved, entries.baseIndex, entries.baseTerm,
-                entries.lastFoundIndex(), GroupSummary.Marks.of(state, lostIndex)));
+        groups.put(
+                state.id,
+                new GroupSummary(
+                        state.id,
+                        state.firstMembers,
+                        state.isRemoved,
+                        entries.baseIndex,
+                        entries.baseTerm,
+                        entries.lastFoundIndex(),
+                        GroupSummary.Marks.of(state, lostIndex)));
         addresses.put(state.id, entries.addresses);
     }
 
@@ -152,7 +166,8 @@ public final class StoredLog {
     }
 
     /** Passes on the entries that a group has in a range of indexes, both inclusive. */
-    public void forEachEntry(final GroupSummary group, final long fromIndex, final long toIndex, final EntryConsumer consumer) {
+    public void forEachEntry(
+            final GroupSummary group, final long fromIndex, final long toIndex, final EntryConsumer consumer) {
         final EntryAddresses places = Objects.requireNonNull(addresses.get(group.id()));
         final long lastIndex = Math.min(toIndex, group.lastIndex());
         final FrameChecksum checksum = new FrameChecksum();
@@ -163,9 +178,15 @@ public final class StoredLog {
                 for (; index <= lastIndex && path.equals(fileOf(places.get(index))); index++) {
                     final DirectBuffer frame = readFrame(file, places.get(index));
                     if (!EntryFrame.isValid(frame, 0, frame.capacity(), checksum)) {
-                        throw new StorageException("the log has changed while it was read: file=" + path + "; try again, or stop the host");
+                        throw new StorageException("the log has changed while it was read: file=" + path
+                                + "; try again, or stop the host");
                     }
-                    consumer.onEntry(index, EntryFrame.term(frame, 0), EntryFrame.type(frame, 0), frame, 0,
+                    consumer.onEntry(
+                            index,
+                            EntryFrame.term(frame, 0),
+                            EntryFrame.type(frame, 0),
+                            frame,
+                            0,
                             EntryFrame.length(frame, 0) - EntryFrame.HEADER_LENGTH);
                 }
             } catch (final IOException e) {
@@ -175,7 +196,8 @@ public final class StoredLog {
     }
 
     private Path fileOf(final long address) {
-        return Objects.requireNonNull(files.floorEntry(EntryAddresses.positionOf(address, lastPosition))).getValue();
+        return Objects.requireNonNull(files.floorEntry(EntryAddresses.positionOf(address, lastPosition)))
+                .getValue();
     }
 
     private DirectBuffer readFrame(final DiskFile file, final long address) throws IOException {

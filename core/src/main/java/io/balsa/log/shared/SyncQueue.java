@@ -8,8 +8,8 @@ import java.util.Queue;
 import org.agrona.collections.LongArrayQueue;
 
 /**
- * Maps the syncs of a shared log to the groups and actions that wait for them. All requests of one cycle get the same <em>ticket</em>, which
- * is the sequence number for the {@link LogSyncAgent}.
+ * Maps the syncs of a shared log to the groups and actions that wait for them. All requests of one cycle get the same <em>ticket</em>,
+ * which is the sequence number for the {@link LogSyncAgent}.
  *
  * <p>Threading: the duty cycle.
  */

@@ -21,7 +21,8 @@ public final class HostFiles {
     private HostFiles() {}
 
     /** Locks and recovers the directory of a node with one group. Creates it if it does not exist. */
-    public static NodeStorage openNode(final Environment environment, final NodeConfig config, final Runnable onSynced) {
+    public static NodeStorage openNode(
+            final Environment environment, final NodeConfig config, final Runnable onSynced) {
         final DataDirectory directory = DataDirectory.open(
                 environment.disk(),
                 config.dataDirectory(),
@@ -39,7 +40,8 @@ public final class HostFiles {
             }
             return reported(
                     config,
-                    new NodeStorage(directory, config.firstMembers(), config.syncPolicy(), environment.clock(), onSynced));
+                    new NodeStorage(
+                            directory, config.firstMembers(), config.syncPolicy(), environment.clock(), onSynced));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietClose(directory);
             throw e;
@@ -48,16 +50,27 @@ public final class HostFiles {
 
     /** Locks the directory of a host with many groups, and creates what is missing. It may have more loops from an earlier start. */
     public static HostDirectory openHost(final Environment environment, final NodeConfig config, final int loopCount) {
-        final StorageIdentity identity = new StorageIdentity(config.clusterId(), config.nodeId(), environment.nextRandom());
+        final StorageIdentity identity =
+                new StorageIdentity(config.clusterId(), config.nodeId(), environment.nextRandom());
         return HostDirectory.open(
-                new HostLayout(environment.disk(), config.dataDirectory(), identity, config.isOn(NodeSetting.WITNESS), loopCount),
+                new HostLayout(
+                        environment.disk(),
+                        config.dataDirectory(),
+                        identity,
+                        config.isOn(NodeSetting.WITNESS),
+                        loopCount),
                 logConfig(config));
     }
 
     /** Recovers the shared log of a loop. */
     public static SharedLog openLoop(
-            final Environment environment, final NodeConfig config, final HostDirectory directory, final int loop, final Runnable onSynced) {
-        final SharedLogConfig settings = new SharedLogConfig(logConfig(config), config.syncPolicy(), config.get(NodeSetting.SNAPSHOT_LOG_BYTES));
+            final Environment environment,
+            final NodeConfig config,
+            final HostDirectory directory,
+            final int loop,
+            final Runnable onSynced) {
+        final SharedLogConfig settings =
+                new SharedLogConfig(logConfig(config), config.syncPolicy(), config.get(NodeSetting.SNAPSHOT_LOG_BYTES));
         return reported(config, new SharedLog(directory.layout(), loop, settings, environment.clock(), onSynced));
     }
 

@@ -13,7 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** All that a replica must find again after a restart. */
-record GroupImage(long term, int vote, long lost, long membership, long origin, long baseIndex, long baseTerm, List<Entry> entries) {
+record GroupImage(
+        long term,
+        int vote,
+        long lost,
+        long membership,
+        long origin,
+        long baseIndex,
+        long baseTerm,
+        List<Entry> entries) {
     record Entry(long term, int type, String payload) {}
 
     /** Reads a replica, and checks that ranges and cursors agree. */
@@ -25,17 +33,27 @@ record GroupImage(long term, int vote, long lost, long membership, long origin, 
         cursor.seek(log.firstIndex());
         while (cursor.next(log.lastIndex())) {
             entries.add(new Entry(
-                    cursor.term(), cursor.type(), cursor.buffer().getStringWithoutLengthAscii(cursor.payloadOffset(), cursor.payloadLength())));
+                    cursor.term(),
+                    cursor.type(),
+                    cursor.buffer().getStringWithoutLengthAscii(cursor.payloadOffset(), cursor.payloadLength())));
         }
         final LogRange range = new LogRange();
         for (long index = log.firstIndex(); index <= log.lastIndex(); index += range.entryCount()) {
             log.map(index, 20, 6_000, range);
             assertThat(EntryFrame.index(range.buffer(), range.offset())).isEqualTo(index);
             assertThat(range.entryCount() == 1 || range.length() <= 6_000).isTrue();
-            assertThat(EntryFrame.areSealed(range.buffer(), range.offset(), range.length(), new FrameChecksum())).isTrue();
+            assertThat(EntryFrame.areSealed(range.buffer(), range.offset(), range.length(), new FrameChecksum()))
+                    .isTrue();
         }
-        return new GroupImage(state.term(), state.votedFor(), state.mustCatchUpTo(), state.membershipIndex(),
-                state.readOrigin().origin().number(), log.baseIndex(), log.baseTerm(), entries);
+        return new GroupImage(
+                state.term(),
+                state.votedFor(),
+                state.mustCatchUpTo(),
+                state.membershipIndex(),
+                state.readOrigin().origin().number(),
+                log.baseIndex(),
+                log.baseTerm(),
+                entries);
     }
 
     long lastIndex() {

@@ -43,7 +43,8 @@ class LogRewritesTest {
         crashAtEachStep(LogRewritesTest::convert, found -> {
             if (!HostLayout.isAt(found, ROOT)) {
                 assertThat(readNode(found, ROOT)).isEqualTo(expected);
-                FILES.forEach(file -> assertThat(found.contentOf(ROOT.resolve(file))).isEqualTo(CONTENT));
+                FILES.forEach(
+                        file -> assertThat(found.contentOf(ROOT.resolve(file))).isEqualTo(CONTENT));
                 convert(found);
             }
             try (TestLog log = new TestLog(found)) {
@@ -51,7 +52,9 @@ class LogRewritesTest {
                 assertThat(GroupImage.of(group)).isEqualTo(expected);
                 assertThat(group.state().readPeers(damaged -> {})).isEqualTo(Map.of(2, 40L));
                 assertThat(group.identity().incarnation()).isEqualTo(5);
-                FILES.forEach(file -> assertThat(found.contentOf(group.directory().resolve(file))).isEqualTo(CONTENT));
+                FILES.forEach(
+                        file -> assertThat(found.contentOf(group.directory().resolve(file)))
+                                .isEqualTo(CONTENT));
                 assertThat(found.exists(ROOT.resolve("log"))).isFalse();
             }
         });
@@ -106,7 +109,9 @@ class LogRewritesTest {
                 }
                 final boolean isRepaired = repair(damaged);
                 final int count = countWhole(damaged, history);
-                assertThat(isRepaired || count == GROUPS).as("%s at %d", file, offset).isTrue();
+                assertThat(isRepaired || count == GROUPS)
+                        .as("%s at %d", file, offset)
+                        .isTrue();
                 wholeCount += isRepaired ? count : 0;
             }
         }
@@ -136,8 +141,12 @@ class LogRewritesTest {
                     assertThat(image).isEqualTo(history.get(history.size() - GROUPS + id));
                     count++;
                 }
-                assertThat(history).anyMatch(old -> old.baseIndex() == image.baseIndex()
-                        && old.entries().stream().limit(image.entries().size()).toList().equals(image.entries()));
+                assertThat(history)
+                        .anyMatch(old -> old.baseIndex() == image.baseIndex()
+                                && old.entries().stream()
+                                        .limit(image.entries().size())
+                                        .toList()
+                                        .equals(image.entries()));
             }
         }
         return count;
@@ -168,7 +177,8 @@ class LogRewritesTest {
 
     private GroupImage writeNode() throws IOException {
         try (NodeStorage node = openNode(disk, ROOT)) {
-            new GroupSummary.Marks(4, 2, 30, 12, 3, new OriginMark(new Origin(77, 1, 1), false), Map.of(2, 40L)).writeTo(node.state());
+            new GroupSummary.Marks(4, 2, 30, 12, 3, new OriginMark(new Origin(77, 1, 1), false), Map.of(2, 40L))
+                    .writeTo(node.state());
             node.files().reset(10, 2);
             for (int i = 0; i < 50; i++) {
                 append(node.files(), 3, (i + ",").repeat(400));
@@ -184,7 +194,12 @@ class LogRewritesTest {
     }
 
     private static NodeStorage openNode(final Disk on, final Path path) {
-        return new NodeStorage(DataDirectory.open(on, path, 7, 1, 5, SIZES, MEMBERS), MEMBERS, SyncPolicy.EVERY_BATCH, () -> 0, () -> {});
+        return new NodeStorage(
+                DataDirectory.open(on, path, 7, 1, 5, SIZES, MEMBERS),
+                MEMBERS,
+                SyncPolicy.EVERY_BATCH,
+                () -> 0,
+                () -> {});
     }
 
     private static GroupImage readNode(final Disk on, final Path path) {

@@ -37,7 +37,8 @@ class SharedLogCrashTest {
                 try {
                     model.recover(crash(model, new SimDisk(), operation, survival));
                 } catch (final AssertionError | RuntimeException e) {
-                    throw new AssertionError(survival + " at operation " + operation + "; repeat with -Dbalsa.seed=" + SEED, e);
+                    throw new AssertionError(
+                            survival + " at operation " + operation + "; repeat with -Dbalsa.seed=" + SEED, e);
                 }
             }
         }
@@ -53,10 +54,13 @@ class SharedLogCrashTest {
     @ParameterizedTest
     @MethodSource("plantedBugs")
     void shouldFindAPlantedBug(final Path patch) throws IOException, ReflectiveOperationException {
-        final Method run = new Mutant(patch, Path.of("src/main/java")).load(getClass().getName()).getDeclaredMethod("crashOften", String.class, int.class);
+        final Method run = new Mutant(patch, Path.of("src/main/java"))
+                .load(getClass().getName())
+                .getDeclaredMethod("crashOften", String.class, int.class);
         run.setAccessible(true);
 
-        assertThatThrownBy(() -> run.invoke(null, SyncPolicy.NEVER.name(), 3_000)).hasCauseInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> run.invoke(null, SyncPolicy.NEVER.name(), 3_000))
+                .hasCauseInstanceOf(AssertionError.class);
     }
 
     static List<Path> plantedBugs() throws IOException {
@@ -78,7 +82,8 @@ class SharedLogCrashTest {
         assertThat(disk.usedBytes()).isLessThan(64L * TestLog.SEGMENT_BYTES);
     }
 
-    private static SimDisk crash(final SharedLogModel model, final SimDisk disk, final int operation, final SimDisk.Survival survival)
+    private static SimDisk crash(
+            final SharedLogModel model, final SimDisk disk, final int operation, final SimDisk.Survival survival)
             throws IOException {
         disk.cutPowerAfter(operation);
         try {

@@ -160,7 +160,9 @@ class SharedLogTest {
             final Path file = disk.list(log.directory.layout().logOf(0)).get(0);
             final String content = new String(disk.contentOf(file), StandardCharsets.ISO_8859_1);
             final int from = content.indexOf("OLD!") - EntryFrame.HEADER_LENGTH;
-            disk.damage(file, content.indexOf("NEW!") - EntryFrame.HEADER_LENGTH,
+            disk.damage(
+                    file,
+                    content.indexOf("NEW!") - EntryFrame.HEADER_LENGTH,
                     Arrays.copyOfRange(disk.contentOf(file), from, from + EntryFrame.alignedLength(4)));
 
             assertThatThrownBy(() -> GroupImage.of(log.shared.open(2))).hasMessageContaining("entry 1 of group 2");
@@ -177,7 +179,8 @@ class SharedLogTest {
             append(log.shared.create(1, MEMBERS).log(), 1, longest);
         }
         try (TestLog log = new TestLog(new FileDisk(), root, config)) {
-            assertThat(longest.equals(GroupImage.of(log.shared.open(1)).at(1).payload())).isTrue();
+            assertThat(longest.equals(GroupImage.of(log.shared.open(1)).at(1).payload()))
+                    .isTrue();
         }
     }
 
@@ -186,9 +189,13 @@ class SharedLogTest {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[64]);
         final LogRange range = new LogRange();
-        try (TestLog log = new TestLog(new FileDisk(), root, new SharedLogConfig(new LogConfig(4 << 20, 4_096), SyncPolicy.NEVER, 0))) {
-            final ReplicaLog[] groups = IntStream.range(0, 50).mapToObj(id -> log.shared.create(id, MEMBERS).log()).toArray(ReplicaLog[]::new);
-            final LogCursor[] cursors = Stream.of(groups).map(ReplicaLog::newCursor).toArray(LogCursor[]::new);
+        try (TestLog log = new TestLog(
+                new FileDisk(), root, new SharedLogConfig(new LogConfig(4 << 20, 4_096), SyncPolicy.NEVER, 0))) {
+            final ReplicaLog[] groups = IntStream.range(0, 50)
+                    .mapToObj(id -> log.shared.create(id, MEMBERS).log())
+                    .toArray(ReplicaLog[]::new);
+            final LogCursor[] cursors =
+                    Stream.of(groups).map(ReplicaLog::newCursor).toArray(LogCursor[]::new);
             long leastBytes = Long.MAX_VALUE;
             for (int round = 0; round < 4; round++) {
                 final long before = threads.getCurrentThreadAllocatedBytes();

@@ -32,7 +32,8 @@ final class TestLog implements AutoCloseable {
     }
 
     TestLog(final Disk disk, final Path root, final SharedLogConfig config) {
-        directory = HostDirectory.open(new HostLayout(disk, root, new StorageIdentity(7, 1, 99), false, 1), config.log());
+        directory =
+                HostDirectory.open(new HostLayout(disk, root, new StorageIdentity(7, 1, 99), false, 1), config.log());
         try {
             shared = new SharedLog(directory.layout(), 0, config, () -> nowNs, () -> {});
         } catch (final StorageException e) {

@@ -1,10 +1,13 @@
 package io.balsa.kv.tools.data;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
 import io.balsa.backup.OfflineBackup;
 import io.balsa.backup.ReplayedState;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostAdmin;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
@@ -12,7 +15,6 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.UserOption;
-import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterLocation;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.node.NodeRestore;
@@ -58,7 +60,7 @@ public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
     private static final String SOURCE =
-            "A backup file, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
+            "A backup file or folder, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
                     + " For an archive, give the folder from the setting archive.dir, or one node's folder inside it.";
 
     private final InputStream in;
@@ -123,20 +125,33 @@ public final class BackupProgram {
                             paramLabel = "SECONDS",
                             defaultValue = "600",
                             description = "Time limit for the snapshot; default: 600.")
-                    final long timeoutSeconds) {
+                    final long timeoutSeconds,
+            @Option(names = "--group", paramLabel = "ID", description = "Back up this group of hosts with many groups.")
+                    final @Nullable Integer groupId,
+            @Option(names = "--all-groups", description = "Back up all groups of the hosts. FILE is then a new folder.")
+                    final boolean allGroups) {
+        if (allGroups && groupId != null) {
+            throw new IllegalArgumentException(
+                    "--group and --all-groups cannot be used together; give only one of them");
+        }
         if (timeoutSeconds < 1) {
             throw new IllegalArgumentException(
                     "the timeout is too short: --timeout=" + timeoutSeconds + "; use 1 or more seconds");
         }
         final Path file = requirePlace(to);
         final Duration timeout = Duration.ofSeconds(timeoutSeconds);
-        final ClusterBackup backup =
-                new ClusterBackup(disk, user, spec.commandLine().getErr());
-        if (addresses == null) {
-            final ClusterFolder cluster = ClusterLocation.find(folder);
-            print("backup", backup.create(cluster.clientAddresses(), cluster.clusterId(), file, timeout));
+        final PrintWriter err = spec.commandLine().getErr();
+        final String nodes = addresses == null ? ClusterLocation.find(folder).clientAddresses() : addresses;
+        final long clusterId = addresses == null ? ClusterLocation.find(folder).clusterId() : ANY_CLUSTER;
+        if (allGroups) {
+            final HostAdmin hosts = HostAdmin.of(
+                    ClientConfig.builder().members(nodes).clusterId(clusterId).build());
+            final HostsBackup.Copy copy =
+                    (id, at, part) -> new ClusterBackup(disk, user, err, id).create(at, clusterId, part, timeout);
+            new HostsBackup(disk, hosts::survey, copy, err).create(file);
+            print("backup", file, GroupSet.verify(disk, file, progress()));
         } else {
-            print("backup", backup.create(addresses, ANY_CLUSTER, file, timeout));
+            print("backup", new ClusterBackup(disk, user, err, groupId).create(nodes, clusterId, file, timeout));
         }
         return CommandLine.ExitCode.OK;
     }
@@ -221,6 +236,10 @@ public final class BackupProgram {
             description = "Check a whole backup or archive, and describe it. For an archive, list the time ranges"
                     + " that it covers. A gap between these ranges counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
+        if (GroupSet.isAt(source)) {
+            print("whole", absolute(source), GroupSet.verify(disk, absolute(source), progress()));
+            return CommandLine.ExitCode.OK;
+        }
         if (EtcdBackup.isOfEtcd(source)) {
             try (EtcdBackup etcd = new EtcdBackup(disk, absolute(source), ANY_CLUSTER, progress())) {
                 out.println(asJson ? Json.line(etcd.json()) : "whole: " + etcd.description());
@@ -260,7 +279,7 @@ public final class BackupProgram {
                             names = "--nodes",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "Number of nodes, 1 to 9; default: 3.")
+                            description = "Number of nodes, 1 to 9, or of hosts for groups; default: 3.")
                     final int size,
             @Option(
                             names = "--at",
@@ -274,12 +293,28 @@ public final class BackupProgram {
                             paramLabel = "INDEX",
                             description = "The last log entry to take from an archive, instead of a time.")
                     final @Nullable Long index,
-            @Mixin final RevisionBump bump) {
+            @Mixin final RevisionBump bump,
+            @Mixin final HostsRestore hosts) {
         bump.check();
         if (time != null && index != null) {
             throw new IllegalArgumentException("--at and --at-index cannot be used together; give only one of them");
         }
         final Path target = absolute(folder);
+        if (hosts.isWanted(source)) {
+            if (time != null || index != null || bump.isWanted()) {
+                throw new IllegalArgumentException(
+                        "groups are restored as they were saved; leave out --at, --at-index and --bump-revision");
+            }
+            final GroupSet set =
+                    hosts.read(disk, GroupSet.isAt(source) ? absolute(source) : requireFile(source), progress());
+            hosts.restore(disk, set, target, clusterId, size, spec.commandLine().getErr());
+            print("restored", target, set);
+            spec.commandLine()
+                    .getErr()
+                    .println("start host N with node.id=N, cluster.id=" + clusterId + " and data.dir="
+                            + target.resolve("host-N"));
+            return CommandLine.ExitCode.OK;
+        }
         if (Files.isDirectory(source)) {
             if (index != null) {
                 requireIndex("--at-index", index);
@@ -369,6 +404,13 @@ public final class BackupProgram {
                         ? Json.line(Json.of(file))
                         : outcome + ": " + description(file) + ", "
                                 + file.head().membership());
+    }
+
+    private void print(final String outcome, final Path folder, final GroupSet set) {
+        final ObjectNode json = Json.object().put("directory", folder.toString());
+        final ArrayNode groups = json.putArray("groups");
+        set.files().forEach((id, file) -> groups.add(Json.of(file).put("group", id)));
+        out.println(asJson ? Json.line(json) : outcome + ": folder=" + folder + ", groups=" + groups.size());
     }
 
     private ReadingProgress progress() {

@@ -14,6 +14,7 @@ import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.UserOption;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.log.directory.DirectoryInspector;
+import io.balsa.log.directory.HostLayout;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started.
@@ -42,9 +44,14 @@ final class ClusterBackup {
     private final Disk disk;
     private final UserOption user;
     private final PrintWriter err;
+    private final @Nullable Integer groupId;
 
-    /** @param user the user who requests the snapshot */
-    ClusterBackup(final Disk disk, final UserOption user, final PrintWriter err) {
+    /**
+     * @param user the user who requests the snapshot
+     * @param groupId the group on hosts with many groups, otherwise null
+     */
+    ClusterBackup(final Disk disk, final UserOption user, final PrintWriter err, final @Nullable Integer groupId) {
+        this.groupId = groupId;
         this.disk = disk;
         this.user = user;
         this.err = err;
@@ -60,17 +67,24 @@ final class ClusterBackup {
      * @throws ClusterException when no node answers, or the node cannot write a snapshot in time
      */
     SnapshotFile create(final String addresses, final long clusterId, final Path to, final Duration timeout) {
-        final byte[] credentials = user.credentials(
-                ClientConfig.builder().members(addresses).clusterId(clusterId).build());
+        final ClientConfig.Builder config =
+                ClientConfig.builder().members(addresses).clusterId(clusterId);
+        final byte[] credentials = user.credentials((groupId == null ? config : config.group(groupId)).build());
         final SnapshotPromise promise =
                 askForSnapshot(nodes(addresses.split(",", -1), clusterId), clusterId, credentials, timeout);
-        await(promise, timeout);
-        final StatusReport status = StatusProbe.ask(promise.address(), clusterId, PROBE_TIMEOUT);
-        final SnapshotFile copy = isHere(status)
-                ? copyNewest(Path.of(status.dataDirectory()), to)
+        final StatusReport status;
+        try (StatusProbe probe = probe(promise.address(), clusterId, credentials)) {
+            status = await(probe, promise, timeout);
+        }
+        final Path local = localDirectory(status);
+        final SnapshotFile copy = local != null
+                ? copyNewest(local, to)
                 : SnapshotCopy.copy(
                         disk,
-                        new RemoteFile(promise.address(), clusterId, credentials, status.snapshotIndex()),
+                        new RemoteFile(
+                                promise.address(),
+                                probe(promise.address(), clusterId, credentials),
+                                status.snapshotIndex()),
                         to,
                         progress());
         if (copy.head().index() < promise.index()) {
@@ -82,13 +96,22 @@ final class ClusterBackup {
         return copy;
     }
 
-    private void await(final SnapshotPromise promise, final Duration timeout) {
+    private StatusProbe probe(final String address, final long clusterId, final byte[] credentials) {
+        final StatusProbe probe = StatusProbe.of(address, clusterId);
+        probe.credentials(credentials);
+        if (groupId != null) {
+            probe.group(groupId);
+        }
+        return probe;
+    }
+
+    private StatusReport await(final StatusProbe probe, final SnapshotPromise promise, final Duration timeout) {
         final long startNs = System.nanoTime();
         long toldNs = startNs;
         while (true) {
-            final StatusReport status = StatusProbe.ask(promise.address(), 0, PROBE_TIMEOUT);
+            final StatusReport status = probe.ask(PROBE_TIMEOUT);
             if (status.snapshotIndex() >= promise.index()) {
-                return;
+                return status;
             }
             if (status.failedSnapshotIndex() >= promise.index()) {
                 throw new ClusterException("the node could not write its snapshot: node=" + promise.nodeId()
@@ -120,10 +143,11 @@ final class ClusterBackup {
         final Deque<SnapshotPromise> elsewhere = new ArrayDeque<>();
         final List<String> problems = new ArrayList<>();
         for (final String address : addresses) {
-            try {
-                final StatusReport status = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
+            final StatusProbe probe = probe(address, clusterId, new byte[0]);
+            try (probe) {
+                final StatusReport status = probe.ask(PROBE_TIMEOUT);
                 final SnapshotPromise node = new SnapshotPromise(address, status.nodeId(), 0);
-                final Deque<SnapshotPromise> nodes = isHere(status) ? here : elsewhere;
+                final Deque<SnapshotPromise> nodes = localDirectory(status) != null ? here : elsewhere;
                 if (status.isWitness()) {
                     problems.add("the node is a witness, which stores no data: address=" + address);
                 } else if (status.role() == NodeRole.LEADER) {
@@ -134,6 +158,10 @@ final class ClusterBackup {
             } catch (final ClientException e) {
                 problems.add(e.getMessage());
             }
+            if (groupId == null && probe.hasGroups()) {
+                throw new IllegalArgumentException(
+                        "the host has many groups: address=" + address + "; add --group ID or --all-groups");
+            }
         }
         if (here.isEmpty() && elsewhere.isEmpty()) {
             throw new ClusterException("no node answers: " + String.join("; ", problems)
@@ -143,20 +171,27 @@ final class ClusterBackup {
     }
 
     /**
-     * Returns whether a node's data directory is on this machine. Checks the cluster id and node id in the directory, because a different
-     * node on this machine may use the same path.
+     * Returns the directory of a replica if it is on this machine, otherwise null. Checks the cluster id and node id in the directory,
+     * because a different node on this machine may use the same path.
      */
-    private boolean isHere(final StatusReport status) {
+    private @Nullable Path localDirectory(final StatusReport status) {
         final Path directory = Path.of(status.dataDirectory());
         if (!Files.isDirectory(directory)) {
-            return false;
+            return null;
         }
         try {
-            final StorageIdentity found = DirectoryInspector.identityOf(disk, directory);
-            return found.clusterId() == status.clusterId() && found.nodeId() == status.nodeId();
+            final StorageIdentity found = groupId == null
+                    ? DirectoryInspector.identityOf(disk, directory)
+                    : HostLayout.read(disk, directory).identity();
+            if (found.clusterId() != status.clusterId() || found.nodeId() != status.nodeId()) {
+                return null;
+            }
+            return groupId == null
+                    ? directory
+                    : HostLayout.read(disk, directory).directoryOf(groupId);
         } catch (final StorageException e) {
             // The cluster id and node id cannot be read, so do not treat this directory as the node's.
-            return false;
+            return null;
         }
     }
 
@@ -164,7 +199,7 @@ final class ClusterBackup {
      * Asks one node after the other for a snapshot, until one accepts. The request fails on a follower that cannot get the commit index
      * from its leader.
      */
-    private static SnapshotPromise askForSnapshot(
+    private SnapshotPromise askForSnapshot(
             final Deque<SnapshotPromise> nodes,
             final long clusterId,
             final byte[] credentials,
@@ -173,8 +208,7 @@ final class ClusterBackup {
         while (true) {
             final SnapshotPromise node = nodes.removeFirst();
             nodes.addLast(node);
-            try (StatusProbe probe = StatusProbe.of(node.address(), clusterId)) {
-                probe.credentials(credentials);
+            try (StatusProbe probe = probe(node.address(), clusterId, credentials)) {
                 return new SnapshotPromise(node.address(), node.nodeId(), probe.askForSnapshot(timeout));
             } catch (final RequestRejectedException e) {
                 throw e;

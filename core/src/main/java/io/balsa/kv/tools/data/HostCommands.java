@@ -22,7 +22,8 @@ import picocli.CommandLine;
  *
  * @param groupId the option {@code --group}
  */
-record HostCommands(HostLayout layout, @Nullable Integer groupId, PrintStream out, boolean asJson, LongConsumer progress) {
+record HostCommands(
+        HostLayout layout, @Nullable Integer groupId, PrintStream out, boolean asJson, LongConsumer progress) {
     int report(final boolean inDetail) {
         final HostReport report = HostReport.of(layout, groupId, progress);
         final List<String> problems = report.problems();
@@ -33,7 +34,9 @@ record HostCommands(HostLayout layout, @Nullable Integer groupId, PrintStream ou
                 report.lines().forEach(out::println);
             } else if (problems.isEmpty()) {
                 out.println("sound: " + layout.identity() + ", loops=" + layout.loopCount() + ", groups="
-                        + report.groups().stream().filter(group -> !group.state().isRemoved()).count());
+                        + report.groups().stream()
+                                .filter(group -> !group.state().isRemoved())
+                                .count());
             }
             problems.forEach(out::println);
         }
@@ -51,18 +54,22 @@ record HostCommands(HostLayout layout, @Nullable Integer groupId, PrintStream ou
             }
         }
         throw new IllegalArgumentException(
-                (groupId == null ? "the directory holds many groups" : "the host has no group " + groupId) + ": dir=" + layout.path()
-                        + "; choose a group with --group, from the list of scripts/log inspect");
+                (groupId == null ? "the directory holds many groups" : "the host has no group " + groupId) + ": dir="
+                        + layout.path() + "; choose a group with --group, from the list of scripts/log inspect");
     }
 
     void extract(final Path to) {
         withGroup((log, group) -> {
             LogRewrites.extract(layout, log, group, to, LogConfig.defaults(), progress);
             final long lostIndex = group.marks().lostIndex();
-            out.println(asJson
-                    ? Json.line(Json.object().put("directory", to.toString()).put("lastIndex", group.lastIndex()).put("mustCatchUpTo", lostIndex))
-                    : "extracted: group=" + group.id() + ", lastIndex=" + group.lastIndex() + ", dir=" + to
-                            + (lostIndex == 0 ? "" : "; this replica may have lost entries"));
+            out.println(
+                    asJson
+                            ? Json.line(Json.object()
+                                    .put("directory", to.toString())
+                                    .put("lastIndex", group.lastIndex())
+                                    .put("mustCatchUpTo", lostIndex))
+                            : "extracted: group=" + group.id() + ", lastIndex=" + group.lastIndex() + ", dir=" + to
+                                    + (lostIndex == 0 ? "" : "; this replica may have lost entries"));
         });
     }
 
@@ -81,21 +88,32 @@ record HostCommands(HostLayout layout, @Nullable Integer groupId, PrintStream ou
             }
         }
         if (loops.isEmpty()) {
-            throw new StorageException("log needs no repair: directory=" + layout.path() + "; to check the snapshots, run scripts/log verify");
+            throw new StorageException("log needs no repair: directory=" + layout.path()
+                    + "; to check the snapshots, run scripts/log verify");
         }
-        out.println(asJson ? Json.line(json)
-                : (dryRun ? "then" : "next") + ": start the host. A marked group does not vote until it has caught up, so it needs a"
-                        + " majority without losses. If a group is missing, join it again; do not create it."
-                        + " If a removed group is back, remove it again");
+        out.println(
+                asJson
+                        ? Json.line(json)
+                        : (dryRun ? "then" : "next")
+                                + ": start the host. A marked group does not vote until it has caught up, so it needs a"
+                                + " majority without losses. If a group is missing, join it again; do not create it."
+                                + " If a removed group is back, remove it again");
         return CommandLine.ExitCode.OK;
     }
 
     private void repair(final int loop, final StoredLog log, final boolean dryRun, final ObjectNode json) {
-        final String old = dryRun ? null : LogRewrites.repair(layout, loop, log, LogConfig.defaults(), progress).toString();
-        json.put("loop", loop).putPOJO("marked", log.harmedIds()).putPOJO("missing", log.lostIds()).put("removedTo", old);
+        final String old = dryRun
+                ? null
+                : LogRewrites.repair(layout, loop, log, LogConfig.defaults(), progress)
+                        .toString();
+        json.put("loop", loop)
+                .putPOJO("marked", log.harmedIds())
+                .putPOJO("missing", log.lostIds())
+                .put("removedTo", old);
         if (!asJson) {
-            out.println((dryRun ? "would repair" : "repaired") + ": loop=" + loop + ", marked groups=" + log.harmedIds().size()
-                    + ", groups known to be missing=" + log.lostIds() + (dryRun ? "" : "; the damaged log is kept in " + old));
+            out.println((dryRun ? "would repair" : "repaired") + ": loop=" + loop + ", marked groups="
+                    + log.harmedIds().size() + ", groups known to be missing=" + log.lostIds()
+                    + (dryRun ? "" : "; the damaged log is kept in " + old));
         }
     }
 }

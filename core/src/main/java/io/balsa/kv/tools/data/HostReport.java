@@ -37,20 +37,25 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
         return first.problems().isEmpty() ? first : ofStopped(layout, only, progress);
     }
 
-    static HostReport ofStopped(final HostLayout layout, final @Nullable Integer only, final LongConsumer progress) {
+    private static HostReport ofStopped(
+            final HostLayout layout, final @Nullable Integer only, final LongConsumer progress) {
         final List<StoredLog> logs = new ArrayList<>();
         final List<Group> groups = new ArrayList<>();
         for (int loop = 0; loop < layout.loopCount(); loop++) {
             logs.add(new StoredLog(layout, loop, progress));
             for (final GroupSummary group : logs.get(loop).groups().values()) {
                 if (only == null || only == group.id()) {
-                    groups.add(new Group(loop, group,
-                            SnapshotInspector.inspect(layout.disk(), layout.directoryOf(group.id()), layout.identity(), progress)));
+                    groups.add(new Group(
+                            loop,
+                            group,
+                            SnapshotInspector.inspect(
+                                    layout.disk(), layout.directoryOf(group.id()), layout.identity(), progress)));
                 }
             }
         }
         if (only != null && groups.isEmpty()) {
-            throw new IllegalArgumentException("the host has no such group: --group=" + only + "; scripts/log inspect lists its groups");
+            throw new IllegalArgumentException(
+                    "the host has no such group: --group=" + only + "; scripts/log inspect lists its groups");
         }
         groups.sort(Comparator.comparingInt(group -> group.state().id()));
         return new HostReport(layout, logs, groups);
@@ -62,14 +67,16 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
         for (final StoredLog log : logs) {
             DataReport.addProblems(problems, log.inspection());
             if (!log.isSound()) {
-                problems.add("groups that may have lost data: " + (log.harmedIds().size() + log.lostIds().size())
+                problems.add("groups that may have lost data: "
+                        + (log.harmedIds().size() + log.lostIds().size())
                         + "; for details, run scripts/log repair --dry-run " + PathText.quoted(layout.path()));
             }
         }
         for (final Group group : groups) {
             group.snapshots().forEach(snapshot -> DataReport.add(problems, snapshot.damage()));
             if (group.snapshotIndex() < group.state().baseIndex()) {
-                problems.add("entries are missing between snapshot and log: group=" + group.state().id() + ", log begins after="
+                problems.add("entries are missing between snapshot and log: group="
+                        + group.state().id() + ", log begins after="
                         + group.state().baseIndex() + ", newest intact snapshot ends at=" + group.snapshotIndex()
                         + "; put the missing snapshot back, or remove the group from this host and join it again");
             }
@@ -81,11 +88,19 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
         final List<String> lines = new ArrayList<>(List.of(
                 "directory   " + layout.path(), "identity    " + layout.identity() + ", a host with many groups", ""));
         final List<String> numbers = List.of("group", "loop", "term", "vote", "snapshot", "first", "last", "catch-up");
-        final TextTable table = new TextTable(Stream.concat(numbers.stream(), Stream.of("first members")).toList(), Set.copyOf(numbers));
+        final TextTable table = new TextTable(
+                Stream.concat(numbers.stream(), Stream.of("first members")).toList(), Set.copyOf(numbers));
         for (final Group group : groups) {
             final GroupSummary state = group.state();
-            table.add(Stream.<Object>of(state.id(), group.loop(), state.marks().term(), state.marks().votedFor(), group.snapshotIndex(),
-                            state.baseIndex() + 1, state.lastIndex(), state.marks().lostIndex(),
+            table.add(Stream.<Object>of(
+                            state.id(),
+                            group.loop(),
+                            state.marks().term(),
+                            state.marks().votedFor(),
+                            group.snapshotIndex(),
+                            state.baseIndex() + 1,
+                            state.lastIndex(),
+                            state.marks().lostIndex(),
                             state.isRemoved() ? "removed" : Arrays.toString(state.firstMembers()))
                     .map(String::valueOf)
                     .toList());

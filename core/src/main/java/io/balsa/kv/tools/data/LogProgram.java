@@ -64,7 +64,11 @@ public final class LogProgram {
             description = "Print a JSON object. The commands 'dump' and 'who' print one object per line.")
     private boolean asJson;
 
-    @Option(names = "--group", paramLabel = "ID", scope = ScopeType.INHERIT, description = "One group in the directory of a host.")
+    @Option(
+            names = "--group",
+            paramLabel = "ID",
+            scope = ScopeType.INHERIT,
+            description = "One group in the directory of a host.")
     private @Nullable Integer groupId;
 
     private LogProgram(final PrintStream out, final NanoClock clock) {
@@ -149,8 +153,12 @@ public final class LogProgram {
         final int exitCode = readLog(
                 directory,
                 data -> {
- if (host == null) { dump.print(disk, data, fromIndex, toIndex); } else { host.withGroup((log, group) -> dump.print(log, group, fromIndex, toIndex)); }
- },
+                    if (host == null) {
+                        dump.print(disk, data, fromIndex, toIndex);
+                    } else {
+                        host.withGroup((log, group) -> dump.print(log, group, fromIndex, toIndex));
+                    }
+                },
                 archive -> dump.printArchived(disk, archive.fullestNode().folder(), fromIndex, toIndex));
         printNote(dump.hasMore() ? "there are more entries; print them with --from or --limit" : null);
         return exitCode;
@@ -224,32 +232,40 @@ public final class LogProgram {
     }
 
     @Command(
-            description = "Turn the data directory of a stopped RaftNode into that of a RaftHost with group 0. Needs space for a copy"
-                    + " of the log. After an interruption, run it again. Earlier releases cannot read the result.")
-    int convert(
-            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory) {
+            description =
+                    "Turn the data directory of a stopped RaftNode into that of a RaftHost with group 0. Needs space for a copy"
+                            + " of the log. After an interruption, run it again. Earlier releases cannot read the result.")
+    int convert(@Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory) {
         final Path path = requireDirectory(directory);
         if (hostAt(path) == null) {
-            Stream.concat(Stream.of(Damage.LOG_DIRECTORY), HostLayout.GROUP_FOLDERS.stream()).map(path::resolve).forEach(LogProgram::requireMovable);
+            Stream.concat(Stream.of(Damage.LOG_DIRECTORY), HostLayout.GROUP_FOLDERS.stream())
+                    .map(path::resolve)
+                    .forEach(LogProgram::requireMovable);
         }
         LogRewrites.convert(disk, path, LogConfig.defaults(), newProgress());
-        out.println(asJson ? Json.line(Json.object().put("directory", path.toString()).put("group", 0))
-                : "converted: dir=" + path + "; start a RaftHost, which has the data as group 0");
+        out.println(
+                asJson
+                        ? Json.line(
+                                Json.object().put("directory", path.toString()).put("group", 0))
+                        : "converted: dir=" + path + "; start a RaftHost, which has the data as group 0");
         return CommandLine.ExitCode.OK;
     }
 
     private static void requireMovable(final Path folder) {
         if (Files.isSymbolicLink(folder) || (Files.exists(folder) && ClusterRestore.isMountPoint(folder))) {
-            throw new StorageException("a link or mount point cannot be moved: path=" + folder + "; replace it with a folder that has its content");
+            throw new StorageException("a link or mount point cannot be moved: path=" + folder
+                    + "; replace it with a folder that has its content");
         }
     }
 
     @Command(
-            description = "Copy the log and the snapshots of one --group of a host into a new data directory of a single node."
-                    + " The commands 'log who' and 'backup recover' read such a directory.")
+            description =
+                    "Copy the log and the snapshots of one --group of a host into a new data directory of a single node."
+                            + " The commands 'log who' and 'backup recover' read such a directory.")
     int extract(
             @Parameters(paramLabel = "DIR", description = "The host's data directory.") final Path directory,
-            @Option(names = "--to", required = true, paramLabel = "DIR", description = "The new directory.") final Path to) {
+            @Option(names = "--to", required = true, paramLabel = "DIR", description = "The new directory.")
+                    final Path to) {
         host(requireDirectory(directory)).extract(to.toAbsolutePath().normalize());
         return CommandLine.ExitCode.OK;
     }
@@ -261,7 +277,8 @@ public final class LogProgram {
             return host(path);
         }
         if (groupId != null && groupId != 0) {
-            throw new IllegalArgumentException("not the data directory of a host with many groups: dir=" + path + "; leave out --group");
+            throw new IllegalArgumentException(
+                    "not the data directory of a host with many groups: dir=" + path + "; leave out --group");
         }
         return null;
     }

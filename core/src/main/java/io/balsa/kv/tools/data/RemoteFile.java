@@ -31,15 +31,13 @@ final class RemoteFile implements ReadOnlyFile {
      * Creates a reader for the file.
      *
      * @param address client address of the node
-     * @param clusterId required cluster id of the node, 0 for any
-     * @param credentials the credentials that allow this client to read snapshots
+     * @param node a probe with the credentials to read snapshots; it is closed with this file
      * @param index log index of the snapshot
      */
-    RemoteFile(final String address, final long clusterId, final byte[] credentials, final long index) {
+    RemoteFile(final String address, final StatusProbe node, final long index) {
         this.address = address;
         this.index = index;
-        node = StatusProbe.of(address, clusterId);
-        node.credentials(credentials);
+        this.node = node;
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.balsa.log.state.ReplicaFiles;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -302,6 +303,32 @@ class LogProgramTest {
     }
 
     /** Returns the last index of the log from the output of a repair. */
+    @Test
+    @Thorough
+    void shouldShowTheSameEntriesAfterConvertAndExtract() {
+        DataDirectory.open(disk, data, 77, 1, 0xabc, SIZES, 1, 2, 3).close();
+        final Path extracted = folder.resolve("extracted");
+        final String entries = outputOf("dump --from 2 --limit 30", data);
+
+        outputOf("convert", data);
+        outputOf("convert", data);
+        outputOf("extract --group 0 --to " + extracted, data);
+
+        assertThat(outputOf("dump --group 0 --from 2 --limit 30", data)).isEqualTo(entries);
+        assertThat(outputOf("dump --from 2 --limit 30", extracted)).isEqualTo(entries);
+        assertThat(outputOf("inspect", data)).containsPattern("0 +0 +3 +2 +4 +1 +40 +0 +\\[1, 2, 3]");
+        assertThat(outputOf("verify --json", data)).contains("\"firstMembers\":[1,2,3]", "\"lastIndex\":40");
+        for (final String wrong : List.of("dump", "dump --group 1", "inspect --group 1", "repair --group 0")) {
+            assertThat(run(wrong, data)).as(wrong).isEqualTo(CommandLine.ExitCode.USAGE);
+        }
+    }
+
+    private String outputOf(final String line, final Path directory) {
+        output.reset();
+        assertThat(run(line, directory)).as("%s", errors).isZero();
+        return output.toString(UTF_8);
+    }
+
     private static long indexIn(final String said) {
         final String before = "with index ";
         final int from = said.indexOf(before) + before.length();

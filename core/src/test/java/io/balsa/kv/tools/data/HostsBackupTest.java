@@ -1,0 +1,65 @@
+package io.balsa.kv.tools.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import io.balsa.disk.FileDisk;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostsBackupTest {
+    @TempDir
+    Path root;
+
+    private final Queue<Integer> copied = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger surveyCount = new AtomicInteger();
+
+    @Test
+    void shouldCopyTheParentAgainAfterASplit() {
+        create(() -> survey(Math.min(2, surveyCount.incrementAndGet()), 0));
+
+        assertThat(copied).containsExactlyInAnyOrder(0, 0, 1);
+        assertThat(root.resolve("all/groups.txt")).hasContent("0\n1\nend");
+    }
+
+    @Test
+    void shouldWriteNothingIfGroupsMayBeMissing() {
+        assertThatThrownBy(() -> create(() -> survey(surveyCount.incrementAndGet(), 0)))
+                .hasMessageContaining("pause splits");
+        assertThatThrownBy(() -> create(() -> survey(1, 3))).hasMessageContaining("do not answer");
+
+        assertThat(root).isEmptyDirectory();
+    }
+
+    private void create(final Supplier<HostSurvey> hosts) {
+        new HostsBackup(
+                        new FileDisk(),
+                        hosts,
+                        (id, addresses, file) -> copied.add(id),
+                        new PrintWriter(Writer.nullWriter()))
+                .create(root.resolve("all"));
+    }
+
+    private static HostSurvey survey(final int groupCount, final int silentCount) {
+        final List<Integer> voters = List.of(1, 2, 3);
+        final List<ReplicaReport> replicas = IntStream.range(0, groupCount)
+                .mapToObj(id -> new ReplicaReport(id, 1, 1, 1, 1, 1, 1, voters, List.of(), false, voters, ""))
+                .toList();
+        return new HostSurvey(
+                List.of(new HostStatus(1, "one", 0, 0, 0, replicas)),
+                Stream.generate(() -> "silent").limit(silentCount).toList());
+    }
+}

@@ -1,0 +1,196 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.apply.JournaledMachine;
+import io.balsa.client.ClientConfig;
+import io.balsa.disk.FileDisk;
+import io.balsa.kv.KvClient;
+import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.tools.data.BackupProgram;
+import io.balsa.kv.tools.data.LogProgram;
+import io.balsa.log.directory.HostLayout;
+import io.balsa.log.shared.StoredLog;
+import io.balsa.testing.Thorough;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Runs {@code scripts/backup} and {@code scripts/log} on the data of real hosts. */
+@Thorough
+class HostToolsTest {
+    private static final int GROUPS = 6;
+
+    @TempDir
+    Path root;
+
+    private final StringWriter errors = new StringWriter();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+
+    @Test
+    void shouldRestoreAllGroupsAndOneGroupOnOtherHosts() throws IOException {
+        try (TestHosts hosts = start("old", 3, config -> config.set(NodeSetting.HOST_LOOPS, 2))) {
+            fill(hosts, 1, 2, 3);
+            hosts.stop(3);
+            final String create = "create --at " + hosts.clientAddresses();
+            backup(2, create + " --to ROOT/none");
+            backup(0, create + " --all-groups --to ROOT/all");
+            backup(0, create + " --group 4 --to ROOT/one");
+        }
+        backup(2, "restore ROOT/all --to ROOT/new --cluster-id 45");
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
+        backup(0, "restore ROOT/one --to ROOT/single --cluster-id 47 --nodes 1 --group 4");
+
+        try (TestHosts hosts = start("new", 2, config -> config.clusterId(46))) {
+            assertThat(hosts.host(2).groups()).containsExactly(1, 3, 5);
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+        }
+        try (TestHosts hosts = start("single", 1, config -> config.clusterId(47))) {
+            check(hosts, 4);
+        }
+        Files.delete(root.resolve("all/group-2.snapshot"));
+        backup(1, "verify ROOT/all");
+        Files.writeString(root.resolve("all/groups.txt"), "0\n1\n");
+        backup(1, "verify ROOT/all");
+    }
+
+    @Test
+    void shouldCatchUpAndVoteAfterARepair() throws IOException {
+        try (TestHosts hosts = start("old", 3, config -> config)) {
+            fill(hosts, 1, 2, 3);
+            awaitHost3(hosts);
+            hosts.stop(3);
+            final Path segment = root.resolve("old/host-3/loops/0/log/0000000001.log");
+            try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+                file.seek(Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf("value-2"));
+                file.write(1);
+            }
+            log(0, "repair --dry-run --json ROOT/old/host-3");
+            assertThat(output.toString(StandardCharsets.UTF_8)).contains("\"marked\":[0,1,2,3,4,5]");
+            log(1, "verify ROOT/old/host-3");
+            log(0, "repair ROOT/old/host-3");
+
+            hosts.start(3);
+            TestHosts.await("the end of the loss marks", () -> new StoredLog(
+                            HostLayout.read(new FileDisk(), root.resolve("old/host-3")), 0, bytes -> {})
+                    .groups().values().stream().allMatch(group -> group.marks().lostIndex() == 0));
+            hosts.stop(1);
+
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+        }
+    }
+
+    @Test
+    void shouldKeepTheLogShortWhileMostGroupsAreIdle() {
+        try (TestHosts hosts = start("old", 1, config -> config.set(NodeSetting.SNAPSHOT_LOG_BYTES, 4 << 20))) {
+            fill(hosts, 1);
+            for (int id = 1; id < GROUPS; id++) {
+                try (KvClient client = client(hosts, id)) {
+                    IntStream.range(0, 100).forEach(i -> client.put("large", "x".repeat(30_000)));
+                }
+            }
+            TestHosts.await(
+                    "a short log", () -> hosts.leader(0).status().logUsage().segments() <= 4);
+            hosts.stop(1);
+            hosts.start(1);
+
+            assertThat(root.resolve("old/host-1/groups/0")).doesNotExist();
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+        }
+    }
+
+    @Test
+    void shouldConvertAndRestoreAStateOnDisk() {
+        final TestHosts.Machines machines =
+                (hostId, groupId) -> new JournaledMachine<>(new CountingMachine(), new FileDisk());
+        try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
+            hosts.stop(1);
+            final NodeConfig config =
+                    hosts.config(1).dataDirectory(root.resolve("node")).build();
+            try (RaftNode node = RaftNode.launch(config, machines.of(1, 0))) {
+                TestHosts.await(node.submit(CountingMachine.ADD));
+                backup(0, "create --to ROOT/first --at " + hosts.clientAddresses());
+                TestHosts.await(node.submit(CountingMachine.ADD));
+            }
+            log(0, "convert ROOT/node");
+            assertThat(root.resolve("node/groups/0/state")).isNotEmptyDirectory();
+            hosts.start(config);
+
+            assertThat(CountingMachine.countOf(hosts.host(1).group(0).submit(CountingMachine.ADD)))
+                    .isEqualTo(3);
+            backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
+        }
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        try (TestHosts hosts = new TestHosts(root.resolve("new"), 1, machines, config -> config.clusterId(46))) {
+            assertThat(CountingMachine.countOf(hosts.host(1).group(0).submit(CountingMachine.ADD)))
+                    .isEqualTo(4);
+        }
+    }
+
+    private static void awaitHost3(final TestHosts hosts) {
+        IntStream.range(0, GROUPS)
+                .forEach(id -> TestHosts.await(
+                        "group " + id,
+                        () -> hosts.host(3).group(id).status().appliedIndex()
+                                == hosts.leader(id).status().lastIndex()));
+    }
+
+    private TestHosts start(final String name, final int count, final UnaryOperator<NodeConfig.Builder> settings) {
+        return new TestHosts(root.resolve(name), count, (hostId, groupId) -> new KvStateMachine(), settings);
+    }
+
+    private static void fill(final TestHosts hosts, final int... memberIds) {
+        hosts.create(IntStream.range(0, GROUPS), memberIds);
+        for (int id = 0; id < GROUPS; id++) {
+            try (KvClient client = client(hosts, id)) {
+                client.put("key", "value-" + id);
+            }
+        }
+    }
+
+    private static void check(final TestHosts hosts, final int id) {
+        try (KvClient client = client(hosts, id)) {
+            client.put("later", "write");
+            assertThat(client.get("key").value())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("value-" + id);
+        }
+    }
+
+    private static KvClient client(final TestHosts hosts, final int id) {
+        return KvClient.open(ClientConfig.builder()
+                .members(hosts.clientAddresses())
+                .group(id)
+                .build());
+    }
+
+    private void backup(final int exitCode, final String line) {
+        run(BackupProgram.commandLine(out), exitCode, line);
+    }
+
+    private void log(final int exitCode, final String line) {
+        run(LogProgram.commandLine(out, () -> 0), exitCode, line);
+    }
+
+    private void run(final CommandLine program, final int exitCode, final String line) {
+        final String[] words = Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("ROOT", root.toString()))
+                .toArray(String[]::new);
+        assertThat(program.setErr(new PrintWriter(errors, true)).execute(words))
+                .as("%s: %s", line, errors)
+                .isEqualTo(exitCode);
+    }
+}
