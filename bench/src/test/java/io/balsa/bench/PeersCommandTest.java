@@ -22,6 +22,16 @@ class PeersCommandTest {
     }
 
     @Test
+    void shouldRunTheProfileOfGroups() {
+        assertThat(Main.withDefaultCommand("--profile", "groups", "--rounds", "1"))
+                .containsExactly("peers", "--rounds", "1", "--groups=1,100,10000");
+        assertThat(Main.withDefaultCommand("run", "--groups=5", "--profile=groups"))
+                .containsExactly("peers", "--groups=5");
+        assertThat(Main.withDefaultCommand("--profile=groups", "--profiles=mine"))
+                .startsWith("run");
+    }
+
+    @Test
     void shouldListTheSystemsWhenOneIsUnknown() {
         assertThat(run("peers", "--with", "zookeeper")).isEqualTo(Main.EXIT_USAGE);
 
@@ -55,6 +65,10 @@ class PeersCommandTest {
                 "--starts 1 --recovery 1",
                 "--warmup-limit 0",
                 "--ycsb 0",
+                "--groups 0",
+                "--groups 9 --failover",
+                "--groups 9 --rates 1,2",
+                "--with aeron --groups 9",
                 "--ycsb 9 --etcd-api",
                 "--kubernetes --rounds 2",
                 "--bytes 64 --etcd-api --kubernetes",

@@ -38,6 +38,9 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     static final double START_SECONDS = 6;
 
+    /** Seconds to measure an idle cluster with many groups, a kill or a restart. */
+    private static final double GROUP_CASE_SECONDS = 13;
+
     /** Approximate speed at which a system writes the log for a recovery benchmark. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
@@ -91,6 +94,9 @@ public record PeersPlan(
 
     /** Returns approximately how long it takes to measure one load on one system once. */
     double turnSeconds(final PeerLoad load) {
+        if (load.groupCase() != null && !load.hasRate()) {
+            return GROUP_CASE_SECONDS;
+        }
         final int keys = load.store() != null && load.kills() ? load.store().keys() : 0;
         return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
     }

@@ -2,6 +2,8 @@ package io.balsa.bench.peers;
 
 import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.peers.PeersRecord.Missing;
+import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,36 @@ public final class SamplePeers {
                 List.of(new Missing("absent", "it is not installed")),
                 List.of(),
                 new StallProbe.Stalls(0.12, 25_000_000, true),
+                trials));
+        return directory;
+    }
+
+    /** Writes a run with many groups. The costs of the systems are 1, 2, 3 and so on, and twice that in each special case. */
+    public static PeersDirectory writeGroups(final Path place) throws IOException {
+        final PeersDirectory directory = PeersDirectory.create(place, Instant.EPOCH, "groups-abc");
+        directory.write(SampleEnvironment.of("Xeon", "17"));
+        final List<String> systems = List.of("balsa", "balsa@1", "balsa@100", "balsa@10000", "other@100");
+        final List<PeerLoad> loads = Stream.concat(
+                        Stream.of(MANY, RATE), Stream.of(GroupCase.values()).map(RATE::in))
+                .toList();
+        final List<PeerTrial> trials = new ArrayList<>();
+        for (final String name : systems) {
+            final List<LoadFigures> results = new ArrayList<>();
+            for (final PeerLoad load :
+                    loads.stream().filter(each -> each.isFor(name)).toList()) {
+                results.add(
+                        figures(directory, load, null, (trials.size() + 1) * (load.groupCase() == null ? 1 : 2), name));
+            }
+            trials.add(new PeerTrial(
+                    name, Contender.of(name).system() + Contender.of(name).suffix(), 1, null, results, null));
+        }
+        directory.write(new PeersRecord(
+                PeersRecord.SCHEMA_VERSION,
+                Instant.EPOCH.toString(),
+                new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100),
+                List.of(new Missing("absent@100", "it is not installed")),
+                List.of(),
+                null,
                 trials));
         return directory;
     }

@@ -1,5 +1,6 @@
 package io.balsa.bench.report.peers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.peers.PeersDirectory;
@@ -63,6 +64,21 @@ class PeersPageTest {
                 .contains("(3.0×)")
                 .contains("`scripts/bench peers --mode durable` at commit", "Xeon", "withheld 10%")
                 .contains("busy cores were paused 12% of the time, for up to 25 ms, because the host limits processor");
+    }
+
+    @Test
+    void shouldGiveRatiosOverTheNumberOfGroups() throws IOException {
+        final PeersDirectory groups = SamplePeers.writeGroups(place);
+
+        assertThat(new HeadlineTable(groups.read()).markdown(groups.readEnvironment()))
+                .contains(
+                        "rate, to a RaftNode | 0.50 | 0.33 | 0.25 |",
+                        "rate, to other | - | 1.67 | - |",
+                        "to without it | - | 2.00 | 2.00 |",
+                        "--groups 1,100,10000");
+        assertThat(PeersPage.write(groups))
+                .content(UTF_8)
+                .contains("absent@100: it is not installed", "share of a core per node in %");
     }
 
     @Test
