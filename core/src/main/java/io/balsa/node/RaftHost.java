@@ -148,7 +148,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
      * @throws NoSuchElementException if the group is not one of the {@link #groups}
      */
     public RaftGroup group(final int groupId) {
-        final HostedGroup group = parts.groups().find(groupId);
+        final HostedGroup group = find(groupId);
         if (group == null) {
             throw new NoSuchElementException("the group is not on this host: groupId=" + groupId + ", nodeId="
                     + config.nodeId() + "; create or join it, and wait for that future");
@@ -189,6 +189,11 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     BalsaClient clientOf(final int groupId) {
         return ownClient.get().group(groupId);
+    }
+
+    @Nullable
+    HostedGroup find(final int groupId) {
+        return parts.groups().find(groupId);
     }
 
     InvokedAgents invokedAgents() {

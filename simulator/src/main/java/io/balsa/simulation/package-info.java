@@ -5,8 +5,8 @@
  * is simulated: the transport between nodes, the sockets between clients and nodes, disks and clocks.
  *
  * <p>This package has time, randomness and violations. Each subpackage uses only those before it: {@code service}, {@code settings},
- * {@code fault}, {@code tcp}, {@code network}, {@code safety}, {@code cluster}, {@code liveness}, {@code story}, {@code trace},
- * {@code run}, {@code process}, {@code command}.
+ * {@code fault}, {@code tcp}, {@code network}, {@code safety}, {@code cluster}, {@code liveness}, {@code groups}, {@code story},
+ * {@code trace}, {@code run}, {@code process}, {@code command}.
  *
  * <pre>
  *   the environment
@@ -79,6 +79,8 @@
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
  *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} does not
  *       include it.
+ *   <li>The plans {@code groups}, {@code rest}, {@code splits} and {@code salvage} run many groups on {@link io.balsa.node.RaftHost}s; see
+ *       {@link io.balsa.simulation.groups}. Plan {@code any} does not include them, and their runs have no page.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
  *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or
  *       a small disk. {@link io.balsa.simulation.run.SlowLinkRun} checks that the leader stays, and that little is sent twice.

@@ -77,7 +77,7 @@ public final class HostedGroup {
         return replica;
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return isRunning;
     }
 

@@ -79,7 +79,7 @@ public final class Loop {
         return replicas;
     }
 
-    LoopStorage storage() {
+    public LoopStorage storage() {
         return storage;
     }
 

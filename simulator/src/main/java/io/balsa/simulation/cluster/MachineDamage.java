@@ -31,6 +31,7 @@ public final class MachineDamage {
 
     private final UnreadDamage unreadDamage = new UnreadDamage();
     private boolean losesSyncs;
+    private boolean isDoubted;
     /** Number of disks that the machine has had. After a power cut, it still has the same one. */
     private int disks;
     /** Old data that will replace newer data on the disk later. */
@@ -152,9 +153,14 @@ public final class MachineDamage {
         losesSyncs = true;
     }
 
+    /** The disk has damage that this class does not track, so it need never be intact again. */
+    public void doubtAllFiles() {
+        isDoubted = true;
+    }
+
     /** Returns whether the disk has no known damage. */
     boolean isSound() {
-        return damagedFile == null && !losesSyncs;
+        return damagedFile == null && !losesSyncs && !isDoubted;
     }
 
     /** Returns whether the node has ever lost acknowledged data. */

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread.
  */
-public final class SimClient implements ReplyHandler {
+public final class SimClient implements ReplyHandler, ClientProcess {
     private static final long PING_MS = 100;
     /** Number of clients that can share a node. */
     private static final int MOST_CLIENTS = 5;
@@ -111,11 +111,12 @@ public final class SimClient implements ReplyHandler {
         program = new SimProgram(scheduler, this::work);
     }
 
+    @Override
     public int id() {
         return id;
     }
 
-    /** Returns the address of its machine. */
+    @Override
     public String host() {
         return "10.0.1." + id;
     }
@@ -144,21 +145,21 @@ public final class SimClient implements ReplyHandler {
                 && (events == null || events.isComplete());
     }
 
-    /** Shuts down normally, and starts again with the current addresses. The results of outstanding requests stay unknown. */
+    @Override
     public void restart() {
         program.end();
         client().close();
         startAfresh();
     }
 
-    /** Kills the process and replaces it with a new one, which has a new session. */
+    @Override
     public void kill() {
         program.end();
         network.leave(host());
         startAfresh();
     }
 
-    /** Pauses or resumes the process. While paused, it neither sends requests nor reads answers. */
+    @Override
     public void pause(final boolean on) {
         program.pause(on);
     }

@@ -1,13 +1,17 @@
 package io.balsa.simulation.cluster;
 
+import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Moments;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
+import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.Effects;
+import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.network.NetworkWeather;
+import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.network.SimNetwork;
 import io.balsa.simulation.safety.ActingLeaderChecker;
 import io.balsa.simulation.safety.Checkers;
@@ -22,7 +26,9 @@ import io.balsa.simulation.settings.SimLoad;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimTcp;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +61,8 @@ public final class SimCluster {
     private final List<SimClient> clients = new ArrayList<>();
     private final List<SimGuest> guests = new ArrayList<>();
     private final List<SimCaller> callers = new ArrayList<>();
+    private final Map<Integer, Checkers> groupCheckers = new HashMap<>();
+    private @Nullable SimHosts hosts;
 
     /**
      * Creates a cluster that has not started yet.
@@ -86,7 +94,7 @@ public final class SimCluster {
         this.trace = trace;
         settings = new SimSettings(nodeCount, load, random("settings", 0));
         settings.drawAlarms(random("alarms", 0));
-        checkers = new Checkers(nodeCount);
+        checkers = checkers(0);
         weather = new NetworkWeather(random("weather", 0));
         clientNetwork = new SimTcp(scheduler, random("client network", 0));
         clientNetwork.watch(host -> new ClientFrameReader(host, moments));
@@ -94,7 +102,8 @@ public final class SimCluster {
                 scheduler,
                 random("network", 0),
                 weather,
-                new PromiseReader(scheduler, checkers, moments, new SnapshotWatch(nodeCount, moments, effects), trace),
+                new PromiseReader(
+                        scheduler, this::checkersOf, moments, new SnapshotWatch(nodeCount, moments, effects), trace),
                 effects,
                 needsTcp || seed % TCP_EVERY == 0 ? clientNetwork : null,
                 nodeCount,
@@ -226,6 +235,45 @@ public final class SimCluster {
         }
     }
 
+    /** The machines run hosts with many groups. With one loop, they sleep like hosts with threads. */
+    public void runHosts(final SimHosts groups) {
+        hosts = groups;
+        final int loops = random("loops", 0).happens(0.25) ? 2 : 1;
+        settings.useHosts(loops);
+        if (loops == 1) {
+            settings.allowSleep();
+        }
+        machines.forEach(SimMachine::configure);
+    }
+
+    /** Runs the events of a run to their end, or to the first violation. */
+    public RunResult resultOf(final Runnable events) {
+        SimViolation violation = null;
+        try {
+            events.run();
+        } catch (final SimViolation found) {
+            violation = found;
+        } catch (final RuntimeException | Error thrown) {
+            violation = SimViolation.unexpected(thrown);
+        }
+        if (violation != null) {
+            trace.onViolation(scheduler.nowNs(), violation.property(), violation.text());
+        }
+        return new RunResult(
+                violation,
+                scheduler.hash(),
+                scheduler.nowNs(),
+                network.messageCount() + clientNetwork.frameCount(),
+                history.answered(),
+                groupCheckers.values().stream()
+                        .mapToInt(group -> group.electionSafety().ledTerms())
+                        .sum(),
+                groupCheckers.values().stream()
+                        .mapToLong(group -> group.committed().lastIndex())
+                        .sum(),
+                effects);
+    }
+
     /** Starts all machines and clients. */
     public void start() {
         machines.forEach(SimMachine::start);
@@ -257,6 +305,23 @@ public final class SimCluster {
 
     public Checkers checkers() {
         return checkers;
+    }
+
+    public Checkers checkers(final int groupId) {
+        return groupCheckers.computeIfAbsent(groupId, unused -> new Checkers(settings.nodeCount()));
+    }
+
+    private Checkers checkersOf(final SimMessage message) {
+        return hosts == null ? checkers : checkers(PeerMessage.groupId(message.buffer(), 0, message.length()));
+    }
+
+    /** Returns null if each machine runs a node with one group. */
+    public @Nullable SimHosts hosts() {
+        return hosts;
+    }
+
+    public List<? extends ClientProcess> clientProcesses() {
+        return hosts == null ? clients : hosts.clients();
     }
 
     public Moments moments() {

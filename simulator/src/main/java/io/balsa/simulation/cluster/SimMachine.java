@@ -5,6 +5,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.SteppedHost;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.SimClock;
@@ -119,6 +120,11 @@ public final class SimMachine implements RegisterMachine.Listener {
         return process == null ? null : process.node();
     }
 
+    /** Returns the running host with many groups, or null. */
+    public @Nullable SteppedHost host() {
+        return process != null && process.agents() instanceof SteppedHost host ? host : null;
+    }
+
     /** Returns the active version of commands on the node, 0 if it is not running. */
     public int commandVersion() {
         final SteppedNode node = node();
@@ -141,8 +147,12 @@ public final class SimMachine implements RegisterMachine.Listener {
     }
 
     /** Records the length of the node's log, which may have grown. */
-    void measureLog(final SteppedNode running) {
-        mostSegments = Math.max(mostSegments, running.node().status().logUsage().segments() + 1);
+    void measureLog() {
+        final SteppedNode running = node();
+        if (running != null) {
+            mostSegments =
+                    Math.max(mostSegments, running.node().status().logUsage().segments() + 1);
+        }
     }
 
     /** Returns the most segments that a log on this machine has had, including the spare. */
@@ -187,9 +197,9 @@ public final class SimMachine implements RegisterMachine.Listener {
         final SimSockets sockets = cluster.clientNetwork().join(SimSettings.hostOf(nodeId), started::wakeUp);
         final SimEnvironment environment =
                 new SimEnvironment(disk, clock, random, cluster.network(), sockets, started::wakeUp);
-        started.start(environment, config, newStateMachine());
+        started.start(environment, config);
         if (process == started) {
-            if (cluster.settings().hasListeners()) {
+            if (cluster.settings().hasListeners() && node() != null) {
                 started.listen(cluster.actingLeader().onStart(nodeId));
             }
             damage.onStarted();
@@ -199,7 +209,7 @@ public final class SimMachine implements RegisterMachine.Listener {
         }
     }
 
-    private StateMachine newStateMachine() {
+    StateMachine newStateMachine() {
         final SimLoad load = cluster.settings().load();
         final int build = cluster.settings().builds().of(nodeId);
         final ServiceMachines service = cluster.settings().service();
@@ -396,7 +406,7 @@ public final class SimMachine implements RegisterMachine.Listener {
     }
 
     public boolean isRunning() {
-        return process != null && process.node() != null;
+        return process != null && process.agents() != null;
     }
 
     /** The node returned to an older build too late, or was not a member when the others activated a new version. */
@@ -410,10 +420,15 @@ public final class SimMachine implements RegisterMachine.Listener {
         if (failed != process) {
             return;
         }
-        final Ending ending = Ending.of(failed.node(), reason);
+        final Ending ending = failed.agents() instanceof SteppedHost
+                ? new Ending(reason, true, false)
+                : Ending.of(failed.node(), reason);
         final Throwable cause = ending.root();
         leave();
-        if (failed.node() != null) {
+        final SimHosts hosts = cluster.hosts();
+        if (hosts != null) {
+            hosts.onDied(this);
+        } else if (failed.node() != null) {
             watch.onDied(failed.node());
         }
         if (cause instanceof SimViolation violation) {
@@ -430,7 +445,7 @@ public final class SimMachine implements RegisterMachine.Listener {
             cluster.settings().holdAt(nodeId, ProtocolVersions.NONE);
             configure();
             reboot(Survival.ALL);
-        } else if (!ending.isStorageFailure() || !damage.mend(reason)) {
+        } else if (!ending.isStorageFailure() || !(hosts == null ? damage.mend(reason) : hosts.mend(this, reason))) {
             if (!ending.isExcusedByDisk()
                     && !ending.isExcusedByState(dataDirectory())
                     && !ending.hadNoRoomToBegin(directory())) {

@@ -1,8 +1,12 @@
 package io.balsa.simulation.cluster;
 
 import io.balsa.disk.SimDisk;
+import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftHost;
+import io.balsa.node.SteppedAgents;
+import io.balsa.node.SteppedHost;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
@@ -42,7 +46,8 @@ final class SimProcess {
     private final Runnable workOnSnapshots = this::workOnSnapshots;
     private final Runnable tick = this::onTick;
     private final SyncThread syncThread;
-    private @Nullable SteppedNode node;
+    private @Nullable SteppedAgents node;
+    private final @Nullable SimHosts hosts;
     private boolean stepPlanned;
     private boolean snapshotPlanned;
     private boolean tickPlanned;
@@ -60,17 +65,26 @@ final class SimProcess {
         sleeps = cluster.settings().hasSleep();
         this.machine = machine;
         this.watch = watch;
+        hosts = cluster.hosts();
         syncThread = new SyncThread(scheduler, machine, this);
     }
 
     /** Starts the node. The duration depends on the size of its files. If the start fails, the process ends. */
-    void start(final SimEnvironment environment, final NodeConfig config, final StateMachine stateMachine) {
+    void start(final SimEnvironment environment, final NodeConfig config) {
         final SimDisk disk = machine.disk();
+        final StateMachine stateMachine = hosts == null ? machine.newStateMachine() : null;
         final long readBefore = disk.readBytes();
         // A state machine on disk may shorten its files after it has read them.
-        final long heldBefore = stateMachine instanceof DiskStateMachine ? disk.usedBytes() : 0;
+        final long heldBefore = hosts != null || stateMachine instanceof DiskStateMachine ? disk.usedBytes() : 0;
         try {
-            node = SteppedNode.launch(environment, config, stateMachine, (nodeId, reason) -> fail(reason));
+            final FatalErrorPolicy policy = (nodeId, reason) -> fail(reason);
+            node = stateMachine != null
+                    ? SteppedNode.launch(environment, config, stateMachine, policy)
+                    : new SteppedHost(RaftHost.launch(
+                            environment,
+                            config,
+                            groupId -> Objects.requireNonNull(hosts).newStateMachine(machine, groupId),
+                            policy));
         } catch (final RuntimeException | Error e) {
             fail(e);
             return;
@@ -85,20 +99,30 @@ final class SimProcess {
                 read,
                 mostRead);
         busyUntilNs = scheduler.nowNs() + machine.slowed(read / READ_BYTES_PER_NS);
-        machine.measureLog(node);
-        watch.onStart(node);
+        if (node instanceof SteppedNode single) {
+            machine.measureLog();
+            watch.onStart(single);
+        } else {
+            look(node);
+        }
         wakeUp();
     }
 
     /** Returns the node, or null before it has started. */
     @Nullable
     SteppedNode node() {
+        return node instanceof SteppedNode single ? single : null;
+    }
+
+    /** Returns the agents of the node or the host, or null before the start. */
+    @Nullable
+    SteppedAgents agents() {
         return node;
     }
 
     /** Adds a leadership listener. */
     void listen(final LeadershipListener listener) {
-        Objects.requireNonNull(node).node().addLeadershipListener(listener);
+        Objects.requireNonNull(node()).node().addLeadershipListener(listener);
     }
 
     /** The node has work to do. */
@@ -154,14 +178,14 @@ final class SimProcess {
     }
 
     /** A thread that is interrupted while it waits for a node closes the node with its interrupt flag set. */
-    private void close(final SteppedNode running) {
+    private void close(final SteppedAgents running) {
         if (machine.happens(INTERRUPTED)) {
             Thread.currentThread().interrupt();
         }
         final SimDisk disk = machine.disk();
         disk.duringForce(this::requireUninterrupted);
         try {
-            running.node().close();
+            running.close();
         } finally {
             disk.duringForce(null);
             Thread.interrupted();
@@ -183,7 +207,7 @@ final class SimProcess {
         if (ended || paused || isClosing) {
             return;
         }
-        final SteppedNode running = Objects.requireNonNull(node);
+        final SteppedAgents running = Objects.requireNonNull(node);
         final long syncsBefore = machine.disk().syncCount();
         actingLeader.onCycle(machine.nodeId());
         int cycles = 1;
@@ -191,7 +215,7 @@ final class SimProcess {
                 && cycles < MOST_CYCLES
                 && !machine.clock().hasSpent()) {
             cycles++;
-            if (watch.isClose()) {
+            if (watch.isClose() || hosts != null) {
                 look(running);
             }
         }
@@ -209,7 +233,7 @@ final class SimProcess {
             return;
         }
         if (running.isSyncRequested()) {
-            machine.measureLog(running);
+            machine.measureLog();
             syncThread.wakeUp();
         }
         planTurn(running);
@@ -217,7 +241,7 @@ final class SimProcess {
     }
 
     /** A turn of the apply thread happens at one instant, after a delay in which the duty cycle continues. */
-    private void planTurn(final SteppedNode running) {
+    private void planTurn(final SteppedAgents running) {
         if (!turnPlanned && running.hasApplyTurn()) {
             turnPlanned = true;
             final long freeNs =
@@ -226,7 +250,7 @@ final class SimProcess {
         }
     }
 
-    private void takeTurn(final SteppedNode running) {
+    private void takeTurn(final SteppedAgents running) {
         turnPlanned = false;
         if (ended || paused || isClosing) {
             return;
@@ -235,17 +259,21 @@ final class SimProcess {
         applyBusyUntilNs = scheduler.nowNs() + machine.clock().takeSpent();
     }
 
-    private void look(final SteppedNode running) {
+    private void look(final SteppedAgents running) {
         if (!ended) {
             try {
-                watch.look(running);
+                if (hosts == null) {
+                    watch.look((SteppedNode) running);
+                } else {
+                    hosts.look(machine, (SteppedHost) running);
+                }
             } catch (final RuntimeException | Error e) {
                 fail(e);
             }
         }
     }
 
-    private void planTick(final SteppedNode running) {
+    private void planTick(final SteppedAgents running) {
         if (sleeps) {
             sleep(running);
         } else if (!tickPlanned) {
@@ -254,7 +282,7 @@ final class SimProcess {
         }
     }
 
-    private void sleep(final SteppedNode running) {
+    private void sleep(final SteppedAgents running) {
         final long untilNs = scheduler.nowNs() + machine.clock().untilPassed(running.beginSleep());
         sleepsUntilNs = untilNs;
         actingLeader.onSleep(machine.nodeId(), untilNs);

@@ -2,11 +2,12 @@ package io.balsa.simulation.cluster;
 
 import io.balsa.consensus.Role;
 import io.balsa.disk.SimDisk;
-import io.balsa.log.segment.LogWatch;
+import io.balsa.node.SteppedAgents;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.Effect;
+import io.balsa.simulation.fault.FileKind;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -103,7 +104,7 @@ public final class SyncThread {
     }
 
     private void sync() {
-        final SteppedNode node = process.node();
+        final SteppedAgents node = process.agents();
         if (process.hasEnded() || process.isPaused() || node == null) {
             isPlanned = false;
             return;
@@ -130,7 +131,7 @@ public final class SyncThread {
         }
     }
 
-    private int syncInTime(final SteppedNode node) {
+    private int syncInTime(final SteppedAgents node) {
         final SimDisk disk = machine.disk();
         disk.duringForce(passTime);
         isOpen = true;
@@ -151,18 +152,32 @@ public final class SyncThread {
 
     /** The sync thread syncs a file. The node continues meanwhile. */
     private void passTime(final Path file) {
-        final SteppedNode node = Objects.requireNonNull(process.node());
+        final SteppedNode node = process.node();
         final boolean isLog = file.toString().endsWith(SEGMENT);
         if (scheduler.isPassing()) {
             return;
         }
+        if (node == null) {
+            awaitDisk(file);
+            return;
+        }
         final long lastIndex = node.raft().lastIndex();
         final long ledTerm = node.raft().role() == Role.LEADER ? node.raft().term() : 0;
-        holdsSegments = file.startsWith(machine.dataDirectory().resolve("log"))
-                && !LogWatch.isActive(node.log().files(), file);
         if (node.log().isBehind()) {
             machine.count(Effect.WAITED_FOR_A_FORCE);
         }
+        awaitDisk(file);
+        if (isLog && node.raft().lastIndex() > lastIndex) {
+            machine.count(Effect.APPENDED_DURING_A_FORCE);
+        }
+        if (ledTerm > 0 && ledTerm == node.raft().term() && node.raft().role() != Role.LEADER) {
+            machine.count(Effect.LEFT_THE_LEAD_TO_A_BETTER_DISK);
+        }
+    }
+
+    private void awaitDisk(final Path file) {
+        holdsSegments = FileKind.of(file).isOfTheLog()
+                && !Objects.requireNonNull(process.agents()).isActiveSegment(file);
         try {
             endNs = scheduler.nowNs() + machine.syncNs();
             do {
@@ -179,12 +194,6 @@ public final class SyncThread {
         holdsSegments = false;
         if (violation != null || process.hasEnded()) {
             throw new IllegalStateException("the process ended while it waited for its disk");
-        }
-        if (isLog && node.raft().lastIndex() > lastIndex) {
-            machine.count(Effect.APPENDED_DURING_A_FORCE);
-        }
-        if (ledTerm > 0 && ledTerm == node.raft().term() && node.raft().role() != Role.LEADER) {
-            machine.count(Effect.LEFT_THE_LEAD_TO_A_BETTER_DISK);
         }
     }
 }

@@ -30,7 +30,7 @@ public record DamagedFile(Path path, long entryIndex, long keptIndex) {
 
     /** Called before a file is damaged from a position on. */
     public static DamagedFile at(final SimDisk disk, final Path dataDirectory, final Path file, final int position) {
-        if (FileKind.of(file) != FileKind.SEGMENT) {
+        if (FileKind.of(file) != FileKind.SEGMENT || !file.startsWith(dataDirectory.resolve(Damage.LOG_DIRECTORY))) {
             return new DamagedFile(file, 0, ALL);
         }
         // Use a copy, because the disk may simulate read errors.

@@ -86,5 +86,11 @@ public enum Effect {
     /** A leader was told to transfer its leadership to a node that could not become leader. */
     HANDED_OVER_TO_ONE_LEFT_OUT,
     /** Disconnected nodes returned to a leader of the same or a later term. */
-    CAME_BACK_TO_A_LEADER
+    CAME_BACK_TO_A_LEADER,
+    /** A group handed a part of its state to a new group. */
+    GROUP_SPLIT,
+    /** An operator repaired the log of many groups. */
+    SHARED_LOG_REPAIRED,
+    /** A replica was removed from a host, and its group has another one instead. */
+    REPLICA_MOVED
 }

@@ -137,7 +137,9 @@ public enum FaultKind {
     /** The next command of a node does not return until the fault ends. The other threads of the node continue. */
     BLOCKED_COMMAND,
     /** The state machine of a node has no memory for its next command. The node must stop, and apply the command after its restart. */
-    OUT_OF_MEMORY;
+    OUT_OF_MEMORY,
+    /** A client splits a busy group of the hosts. */
+    SPLIT;
 
     /** After these faults, a node no longer has everything that it acknowledged. */
     public static final Set<FaultKind> LOSSES =

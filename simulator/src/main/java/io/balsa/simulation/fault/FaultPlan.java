@@ -47,6 +47,7 @@ public final class FaultPlan {
     private boolean isOfALog;
     private boolean hasSlowLinks;
     private boolean hasStories;
+    private boolean hasGroups;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -198,6 +199,11 @@ public final class FaultPlan {
         return this;
     }
 
+    FaultPlan withGroups() {
+        hasGroups = true;
+        return this;
+    }
+
     FaultPlan withStories() {
         hasStories = true;
         return this;
@@ -261,6 +267,7 @@ public final class FaultPlan {
         plan.isOfALog = isOfALog;
         plan.hasSlowLinks = hasSlowLinks;
         plan.hasStories = hasStories;
+        plan.hasGroups = hasGroups;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -389,6 +396,11 @@ public final class FaultPlan {
         return hasSlowLinks;
     }
 
+    /** Returns whether the machines run hosts with many groups. A change of members then moves a replica of one group. */
+    public boolean hasGroups() {
+        return hasGroups;
+    }
+
     /** Returns whether the events follow scripts, see {@link io.balsa.simulation.story.StoryRun}. */
     public boolean hasStories() {
         return hasStories;
@@ -413,6 +425,9 @@ public final class FaultPlan {
     public int nodesOf(final long seed) {
         if (nodes > 0) {
             return nodes;
+        }
+        if (hasGroups) {
+            return 3 + (int) Math.floorMod(seed, 5L) % 3;
         }
         return switch ((int) Math.floorMod(seed, 10L)) {
             case 5 -> new int[] {4, 6, 7}[(int) Math.floorMod(seed / 10, 3L)];
@@ -443,6 +458,7 @@ public final class FaultPlan {
                         && !plan.hasZones
                         && !plan.hasWitnesses
                         && !plan.hasStories
+                        && !plan.hasGroups
                         && !plan.hasIdleTimes)
                 .toList();
         for (long left = random.between(3, 8); left > 0; left--) {

@@ -65,6 +65,7 @@ import static io.balsa.simulation.fault.FaultKind.ROLLING_RESTART;
 import static io.balsa.simulation.fault.FaultKind.SLOW_NODE;
 import static io.balsa.simulation.fault.FaultKind.SLOW_SYNC;
 import static io.balsa.simulation.fault.FaultKind.SNAPSHOT;
+import static io.balsa.simulation.fault.FaultKind.SPLIT;
 import static io.balsa.simulation.fault.FaultKind.SYNC_ERROR;
 import static io.balsa.simulation.fault.FaultKind.TRANSFER;
 import static io.balsa.simulation.fault.FaultKind.WIPE;
@@ -422,12 +423,59 @@ public final class FaultPlans {
                     .with(SNAPSHOT, 0.5)
                     .withReaders(1)
                     .withStateOnDisk(),
+            groups(),
+            new FaultPlan("rest", 10)
+                    .with(ISOLATE, 0.2)
+                    .with(MUTE, 0.1)
+                    .with(ONE_WAY_CUT, 0.1)
+                    .with(BRIDGE, 0.1)
+                    .with(CLOG, 0.2)
+                    .with(PAUSE, 0.2)
+                    .with(BREAK_CONNECTION, 0.2)
+                    .with(CRASH, 0.1)
+                    .with(OUT_OF_MEMORY, 0.1)
+                    .with(TRANSFER, 0.5)
+                    .with(MEMBERSHIP, 0.3)
+                    .withReadModes()
+                    .withGroups(),
+            new FaultPlan("splits", 6)
+                    .with(SPLIT, 1.5)
+                    .with(MEMBERSHIP, 1.5)
+                    .with(CRASH, 0.3)
+                    .with(CRASH, ACKNOWLEDGED, 0.2)
+                    .with(CRASH, VOTE, 0.2)
+                    .with(CRASH_IN_OPERATION, 0.4)
+                    .with(BLACKOUT, 0.1)
+                    .with(ISOLATE, 0.3)
+                    .with(CLIENT_DEAF, 0.5)
+                    .with(SLOW_SYNC, 0.2)
+                    .withGroups(),
+            new FaultPlan("salvage", 6)
+                    .with(BIT_ROT, 0.2)
+                    .with(WORN_PAGE, 0.1)
+                    .with(LOST_FILE, 0.1)
+                    .with(WIPE, 0.1)
+                    .with(SPLIT, 0.7)
+                    .with(MEMBERSHIP, 0.5)
+                    .with(ISOLATE, 0.3)
+                    .with(CRASH, 0.2)
+                    .withGroups(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),
             new FaultPlan("stories", 0).withStories().withNodes(STORY_NODES));
 
     private FaultPlans() {}
+
+    /** All faults of networks, machines, disks and clients together, while groups move and split. */
+    private static FaultPlan groups() {
+        final FaultPlan groups = new FaultPlan("groups", 6).withGroups();
+        final EnumSet<FaultKind> kinds = EnumSet.range(DROP, GUEST);
+        kinds.addAll(EnumSet.of(ROLLING_RESTART, BLOCKED_COMMAND, OUT_OF_MEMORY));
+        kinds.removeAll(EnumSet.of(DROP, REPEAT, REORDER, ECHO, BIT_ROT));
+        kinds.forEach(kind -> groups.with(kind, 0.08));
+        return groups.with(SPLIT, 0.5).with(MEMBERSHIP, 0.5);
+    }
 
     /** All random faults together, for nodes that stay members at the same address. */
     private static FaultPlan storm() {

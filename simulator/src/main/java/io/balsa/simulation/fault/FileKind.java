@@ -37,7 +37,7 @@ public enum FileKind {
 
     FileKind(final String nameInDirectory) {
         this.nameInDirectory = nameInDirectory;
-        name = Pattern.compile(SimSettings.DIRECTORIES + "\\d+" + nameInDirectory);
+        name = Pattern.compile(SimSettings.DIRECTORIES + "\\d+(/loops/\\d+|/groups/\\d+)?" + nameInDirectory);
     }
 
     /** Returns the kind of a file or directory. Others, such as a lock file, have the kind of their directory. */
@@ -64,6 +64,10 @@ public enum FileKind {
             case EMPTY_DISK -> !isOfSnapshots();
             default -> true;
         };
+    }
+
+    public boolean isOfTheLog() {
+        return nameInDirectory.startsWith(LOG_DIRECTORY.nameInDirectory);
     }
 
     public boolean isOfSnapshots() {

@@ -66,7 +66,7 @@ public final class SimMessage implements Runnable {
         return to;
     }
 
-    int length() {
+    public int length() {
         return length;
     }
 

@@ -5,10 +5,12 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.SimClock;
+import io.balsa.simulation.cluster.ClientProcess;
 import io.balsa.simulation.cluster.Losses;
 import io.balsa.simulation.cluster.MachineDamage;
 import io.balsa.simulation.cluster.SimClient;
 import io.balsa.simulation.cluster.SimCluster;
+import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.DiskError;
 import io.balsa.simulation.fault.DiskTrouble;
@@ -138,6 +140,10 @@ public final class FaultInjector {
             return;
         }
         cluster.effects().onFault(fault);
+        final SimHosts hosts = cluster.hosts();
+        if (hosts != null && hosts.strike(fault)) {
+            return;
+        }
         if (fault.moment() == Moment.SNAPSHOT_SERVED) {
             cluster.settings().loseSource();
         }
@@ -246,8 +252,8 @@ public final class FaultInjector {
     }
 
     private void client(final Fault fault) {
-        final List<SimClient> clients = cluster.clients();
-        final SimClient client = clients.get((int) (fault.parameter() % clients.size()));
+        final List<? extends ClientProcess> clients = cluster.clientProcesses();
+        final ClientProcess client = clients.get((int) (fault.parameter() % clients.size()));
         switch (fault.kind()) {
             case CLIENT_DEAF -> {
                 final SimTcp network = cluster.clientNetwork();
@@ -274,7 +280,7 @@ public final class FaultInjector {
 
     /** Runs an action for the hosts of each client that a fault names, together with the host of its node. */
     private void forClients(final Fault fault, final BiConsumer<String, String> action) {
-        for (final SimClient client : cluster.clients()) {
+        for (final ClientProcess client : cluster.clientProcesses()) {
             if (isIn(fault.parameter(), client.id())) {
                 action.accept(client.host(), SimSettings.hostOf(fault.node()));
             }

@@ -82,7 +82,7 @@ final class FaultText {
             case SYNC_ERROR, WRITE_ERROR, READ_ERROR, DISK_FULL, SLOW_SYNC -> "disk";
             case BIT_ROT, WORN_PAGE, LOST_FILE, LOST_SYNC, OLD_FILE, OLD_COPY -> "disk";
             case MOVE, RELOCATE, RELOCATE_ALL -> "address";
-            case MEMBERSHIP -> "membership";
+            case MEMBERSHIP, SPLIT -> "membership";
             case TRANSFER -> "transfer";
             case SNAPSHOT -> "snapshot";
         };

@@ -60,6 +60,9 @@ public record RunSpec(long seed, FaultPlan plan, int nodeCount, List<Integer> ke
         if (plan.isOfALog()) {
             return new LogRun(seed).run();
         }
+        if (plan.hasGroups()) {
+            return new GroupsRun(this).run();
+        }
         if (plan.hasStories()) {
             return new StoryRun(seed).run();
         }

@@ -3,7 +3,6 @@ package io.balsa.simulation.run;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.SimRandom;
-import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.BoundedMemoryChecker;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
@@ -200,65 +199,50 @@ final class Simulation {
 
     /** Runs to the end, or to the first violation. */
     RunResult run() {
+        return cluster.resultOf(this::stormAndCalm);
+    }
+
+    private void stormAndCalm() {
         final BoundedMemoryChecker memory = new BoundedMemoryChecker(cluster);
-        SimViolation violation = null;
-        try {
-            cluster.start();
-            runStorm(memory);
-            injector.calm();
-            final AddressSettings addresses = cluster.settings().addresses();
-            if (addresses != null) {
-                new AddressChecker(cluster, addresses).awaitAddresses();
-            } else if (zoneOperator != null) {
-                zoneOperator.loseAZone();
-            } else if (witnessOperator != null) {
-                witnessOperator.loseEachNode();
-            } else if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
-                new RejectedSnapshotChecker(cluster).run();
-            } else if (fillsDisks) {
-                new FullDisksChecker(cluster, memory).run();
-            } else {
-                new QuorumAloneChecker(cluster).run();
-            }
-            if (leavesOutAMinority) {
-                new MajorityAloneChecker(cluster).run();
-            }
-            if (isUpgrade) {
-                injector.completeUpgrade();
-            }
-            final LivenessChecker liveness = new LivenessChecker(cluster);
-            liveness.run();
-            if (comparisons != null) {
-                comparisons.check();
-            }
-            memory.check();
-            if (addresses != null) {
-                new AddressChecker(cluster, addresses).checkDisks();
-                liveness.agree();
-            }
-            new RestartChecker(cluster, liveness).run();
-            if (priorities != null) {
-                new PreferredLeaderChecker(cluster, priorities).run();
-            }
-            cluster.actingLeader().check();
-            LinearizabilityChecker.check(cluster.history().operations());
-            noteStates();
-        } catch (final SimViolation found) {
-            violation = found;
-        } catch (final RuntimeException | Error thrown) {
-            violation = SimViolation.unexpected(thrown);
+        cluster.start();
+        runStorm(memory);
+        injector.calm();
+        final AddressSettings addresses = cluster.settings().addresses();
+        if (addresses != null) {
+            new AddressChecker(cluster, addresses).awaitAddresses();
+        } else if (zoneOperator != null) {
+            zoneOperator.loseAZone();
+        } else if (witnessOperator != null) {
+            witnessOperator.loseEachNode();
+        } else if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
+            new RejectedSnapshotChecker(cluster).run();
+        } else if (fillsDisks) {
+            new FullDisksChecker(cluster, memory).run();
+        } else {
+            new QuorumAloneChecker(cluster).run();
         }
-        if (violation != null) {
-            cluster.trace().onViolation(cluster.scheduler().nowNs(), violation.property(), violation.text());
+        if (leavesOutAMinority) {
+            new MajorityAloneChecker(cluster).run();
         }
-        return new RunResult(
-                violation,
-                cluster.scheduler().hash(),
-                cluster.scheduler().nowNs(),
-                cluster.network().messageCount() + cluster.clientNetwork().frameCount(),
-                cluster.history().answered(),
-                cluster.checkers().electionSafety().ledTerms(),
-                cluster.checkers().committed().lastIndex(),
-                cluster.effects());
+        if (isUpgrade) {
+            injector.completeUpgrade();
+        }
+        final LivenessChecker liveness = new LivenessChecker(cluster);
+        liveness.run();
+        if (comparisons != null) {
+            comparisons.check();
+        }
+        memory.check();
+        if (addresses != null) {
+            new AddressChecker(cluster, addresses).checkDisks();
+            liveness.agree();
+        }
+        new RestartChecker(cluster, liveness).run();
+        if (priorities != null) {
+            new PreferredLeaderChecker(cluster, priorities).run();
+        }
+        cluster.actingLeader().check();
+        LinearizabilityChecker.check(cluster.history().operations());
+        noteStates();
     }
 }

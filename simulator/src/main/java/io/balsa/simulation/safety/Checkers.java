@@ -13,6 +13,7 @@ public final class Checkers {
     private final MonotonicCommitChecker monotonicCommit;
     private final DurabilityChecker durability;
     private final QuorumChecker quorum;
+    private long lastMessageNs;
 
     public Checkers(final int nodeCount) {
         leaderAppendOnly = new LeaderAppendOnlyChecker(nodeCount);
@@ -23,10 +24,24 @@ public final class Checkers {
 
     /** A node no longer has the data that it acknowledged, because its disk was damaged or replaced. */
     public void onDestroyed(final int nodeId) {
-        durability.onDestroyed(nodeId);
-        quorum.onDestroyed(nodeId);
+        onEntriesLost(nodeId);
         electionSafety.onDestroyed(nodeId);
         monotonicCommit.onDestroyed(nodeId);
+    }
+
+    /** A node need no longer have its entries, but it must remember its term and its vote. */
+    public void onEntriesLost(final int nodeId) {
+        durability.onDestroyed(nodeId);
+        quorum.onDestroyed(nodeId);
+    }
+
+    void onMessage(final long nowNs) {
+        lastMessageNs = nowNs;
+    }
+
+    /** Returns when a member last sent a message of this group. */
+    public long lastMessageNs() {
+        return lastMessageNs;
     }
 
     public CommittedLog committed() {

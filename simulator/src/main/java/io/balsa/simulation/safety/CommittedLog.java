@@ -16,6 +16,13 @@ public final class CommittedLog {
         return lastIndex;
     }
 
+    /** Makes this the log of a group that a split has created at an index. */
+    public void beginAfter(final long index) {
+        while (lastIndex < index) {
+            add(lastIndex + 1, 0, 0, 0);
+        }
+    }
+
     /** Adds the next entry. */
     void add(final long index, final long term, final long content, final long learnedInTerm) {
         if (index >= terms.length) {

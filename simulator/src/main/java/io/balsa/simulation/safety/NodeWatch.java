@@ -7,7 +7,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogRange;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.SteppedNode;
+import io.balsa.node.ReplicaView;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.Moments;
 import io.balsa.simulation.RunTrace;
@@ -70,8 +70,8 @@ public final class NodeWatch {
     }
 
     /** A process of the node has started. */
-    public void onStart(final SteppedNode node) {
-        isWitness = node.node().config().isOn(NodeSetting.WITNESS);
+    public void onStart(final ReplicaView node) {
+        isWitness = node.parts().config().isOn(NodeSetting.WITNESS);
         ledTerm = 0;
         commitIndex = 0;
         membership = node.raft().membership();
@@ -94,7 +94,7 @@ public final class NodeWatch {
     }
 
     /** A step of the node has ended. */
-    public void look(final SteppedNode node) {
+    public void look(final ReplicaView node) {
         final RaftStatus raft = node.raft();
         lookAtLog(node, raft);
         lookAtRole(raft);
@@ -113,7 +113,7 @@ public final class NodeWatch {
     }
 
     /** A process of the node has ended within a step. It may have removed the entries that it was about to cut. */
-    public void onDied(final SteppedNode node) {
+    public void onDied(final ReplicaView node) {
         final long kept = keptIndex(node.raft());
         if (kept < log.lastIndex()) {
             cut(kept);
@@ -126,7 +126,7 @@ public final class NodeWatch {
         checkers.durability().onCut(nodeId, kept, kept >= log.firstIndex() ? log.termAt(kept) : 0);
     }
 
-    private void lookAtLog(final SteppedNode node, final RaftStatus raft) {
+    private void lookAtLog(final ReplicaView node, final RaftStatus raft) {
         if (raft.baseIndex() >= log.firstIndex()) {
             if (raft.baseIndex() > log.lastIndex()) {
                 moments.on(Moment.SNAPSHOT_INSTALLED, nodeId);
@@ -164,11 +164,11 @@ public final class NodeWatch {
         return kept;
     }
 
-    private void readEntries(final SteppedNode node) {
+    private void readEntries(final ReplicaView node) {
         final long lastIndex = node.raft().lastIndex();
         while (log.lastIndex() < lastIndex) {
             final long count = Math.min(MOST_ENTRIES, lastIndex - log.lastIndex());
-            node.log().map(log.lastIndex() + 1, (int) count, Integer.MAX_VALUE, range);
+            node.parts().log().map(log.lastIndex() + 1, (int) count, Integer.MAX_VALUE, range);
             final DirectBuffer buffer = range.buffer();
             int offset = range.offset();
             for (int i = 0; i < range.entryCount(); i++) {
@@ -251,7 +251,7 @@ public final class NodeWatch {
         }
     }
 
-    private void show(final SteppedNode node, final RaftStatus raft) {
+    private void show(final ReplicaView node, final RaftStatus raft) {
         if (raft.persistedIndex() != shownPersisted) {
             shownPersisted = raft.persistedIndex();
             trace.onPersist(scheduler.nowNs(), nodeId, shownPersisted);

@@ -12,6 +12,7 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.network.MessageText;
 import io.balsa.simulation.network.MessageWatch;
 import io.balsa.simulation.network.SimMessage;
+import java.util.function.Function;
 
 /**
  * Extracts the promises in the messages between nodes: votes and acknowledged entries.
@@ -22,7 +23,7 @@ public final class PromiseReader implements MessageWatch {
     public static final String PROPERTY = "every message makes sense";
 
     private final SimScheduler scheduler;
-    private final Checkers checkers;
+    private final Function<SimMessage, Checkers> checkersOf;
     private final Moments moments;
     private final RunTrace trace;
     private final SnapshotWatch snapshots;
@@ -33,13 +34,13 @@ public final class PromiseReader implements MessageWatch {
 
     public PromiseReader(
             final SimScheduler scheduler,
-            final Checkers checkers,
+            final Function<SimMessage, Checkers> checkersOf,
             final Moments moments,
             final SnapshotWatch snapshots,
             final RunTrace trace) {
         this.snapshots = snapshots;
         this.scheduler = scheduler;
-        this.checkers = checkers;
+        this.checkersOf = checkersOf;
         this.moments = moments;
         this.trace = trace;
     }
@@ -47,10 +48,12 @@ public final class PromiseReader implements MessageWatch {
     @Override
     public void onSend(final SimMessage message) {
         final int templateId = PeerMessage.templateId(message.buffer(), 0);
+        final Checkers checkers = checkersOf.apply(message);
+        checkers.onMessage(scheduler.nowNs());
         if (templateId == VoteReplyDecoder.TEMPLATE_ID) {
-            onVoteReply(message);
+            onVoteReply(message, checkers);
         } else if (templateId == AppendReplyDecoder.TEMPLATE_ID) {
-            onAppendReply(message);
+            onAppendReply(message, checkers);
         } else if (templateId == VoteRequestDecoder.TEMPLATE_ID) {
             onVoteRequest(message);
         } else {
@@ -87,7 +90,7 @@ public final class PromiseReader implements MessageWatch {
         }
     }
 
-    private void onVoteReply(final SimMessage message) {
+    private void onVoteReply(final SimMessage message, final Checkers checkers) {
         voteReply.wrap(
                 message.buffer(),
                 PeerMessage.BLOCK_OFFSET,
@@ -106,7 +109,7 @@ public final class PromiseReader implements MessageWatch {
         }
     }
 
-    private void onAppendReply(final SimMessage message) {
+    private void onAppendReply(final SimMessage message, final Checkers checkers) {
         appendReply.wrap(
                 message.buffer(),
                 PeerMessage.BLOCK_OFFSET,

@@ -174,11 +174,11 @@ public final class RegisterMachine implements StateMachine {
     }
 
     /** The state is written in two steps, so that faults can happen in between. */
-    private static final class Image implements StateSnapshot {
+    public static final class Image implements StateSnapshot {
         private final UnsafeBuffer image;
         private int written;
 
-        private Image(final UnsafeBuffer image) {
+        public Image(final UnsafeBuffer image) {
             this.image = image;
         }
 

@@ -115,6 +115,7 @@ public final class SimSettings {
     private long queryNs;
     private @Nullable ServiceMachines service;
     private int founders;
+    private int loops = 1;
     private boolean areOthersUnknown;
     private @Nullable AddressSettings addresses;
     private boolean areLogsShort;
@@ -367,6 +368,11 @@ public final class SimSettings {
         return hasStateOnDisk;
     }
 
+    /** The settings are for hosts with many groups. */
+    public void useHosts(final int loopCount) {
+        loops = loopCount;
+    }
+
     public void useZones() {
         hasZones = true;
     }
@@ -494,6 +500,7 @@ public final class SimSettings {
                         hasListeners ? LEAST_ELECTION_TICKS : random.between(LEAST_ELECTION_TICKS, 25))
                 .set(NodeSetting.HEARTBEAT_TICKS, random.between(3, 5))
                 .preferredLeaders(priorities == null ? new int[0] : priorities.next())
+                .set(NodeSetting.HOST_LOOPS, loops)
                 .set(NodeSetting.ZONE, zoneOf(nodeId))
                 .set(NodeSetting.WITNESS, isWitness(nodeId) ? 1 : 0)
                 .set(NodeSetting.PEER_QUEUE_BYTES, 64 << 10)

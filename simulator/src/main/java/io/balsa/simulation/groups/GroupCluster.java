@@ -1,0 +1,143 @@
+package io.balsa.simulation.groups;
+
+import io.balsa.disk.SimDisk;
+import io.balsa.node.SteppedHost;
+import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.cluster.ClientProcess;
+import io.balsa.simulation.cluster.Ending;
+import io.balsa.simulation.cluster.SimCluster;
+import io.balsa.simulation.cluster.SimHosts;
+import io.balsa.simulation.cluster.SimMachine;
+import io.balsa.simulation.fault.Fault;
+import io.balsa.simulation.service.CommandTrouble;
+import io.balsa.statemachine.StateMachine;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The groups of a cluster of hosts, with their clients and their operator. Threading: one thread. */
+public final class GroupCluster implements SimHosts {
+    private static final int CALLERS = 3;
+    private static final long RESTART_NS = 1_000_000_000L;
+
+    private final SimCluster cluster;
+    private final GroupTable groups;
+    private final GroupOperator operator;
+    private final HostLoss loss;
+    private final List<GroupCaller> callers = new ArrayList<>();
+    private final Set<SteppedHost> awaitingRestart = new HashSet<>();
+    private int splits;
+
+    public GroupCluster(final SimCluster cluster) {
+        this.cluster = cluster;
+        groups = new GroupTable(cluster);
+        operator = new GroupOperator(cluster, groups);
+        loss = new HostLoss(cluster, groups);
+        for (int id = 1; id <= CALLERS; id++) {
+            callers.add(new GroupCaller(id, cluster));
+        }
+    }
+
+    public void start() {
+        cluster.runHosts(this);
+        cluster.start();
+        operator.run();
+        callers.forEach(GroupCaller::run);
+    }
+
+    /** Stops the clients, and checks that all groups recover. The faults must have ended. */
+    public void checkCalm() {
+        callers.forEach(GroupCaller::stop);
+        new GroupCalm(cluster, groups, operator).check(callers);
+    }
+
+    @Override
+    public StateMachine newStateMachine(final SimMachine machine, final int groupId) {
+        return groups.get(groupId).on(machine.nodeId()).newStateMachine(groups);
+    }
+
+    @Override
+    public void look(final SimMachine machine, final SteppedHost host) {
+        for (final SimGroup group : groups.all()) {
+            try {
+                final Throwable failure = host.failureOf(group.id());
+                if (failure != null) {
+                    group.on(machine.nodeId()).onDied();
+                    onReplicaFailed(group, machine, host, failure);
+                }
+                group.on(machine.nodeId()).look(host);
+            } catch (final SimViolation found) {
+                final SimViolation named =
+                        new SimViolation(found.property(), "group=" + group.id() + ": " + found.text());
+                named.addSuppressed(found);
+                throw named;
+            }
+        }
+    }
+
+    /** A failed replica starts again only with its host. Until then, the other groups and members must do without it. */
+    private void onReplicaFailed(
+            final SimGroup group, final SimMachine machine, final SteppedHost host, final Throwable failure) {
+        final Throwable cause = Ending.of(null, failure).root();
+        if (cause instanceof SimViolation violation) {
+            throw violation;
+        }
+        if (cause instanceof SimDisk.PowerCut cut) {
+            throw cut;
+        }
+        if (loss.hasStruck(machine)) {
+            group.on(machine.nodeId()).remove();
+            return;
+        }
+        if (!(cause instanceof CommandTrouble.NoMemory || cause instanceof SimDisk.Refused)) {
+            throw new SimViolation(
+                    Ending.PROPERTY, "the replica on node=" + machine.nodeId() + " ends: " + failure, failure);
+        }
+        if (awaitingRestart.add(host)) {
+            cluster.scheduler().after(RESTART_NS, () -> {
+                if (awaitingRestart.remove(host) && machine.host() == host) {
+                    machine.restart(0);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void onDied(final SimMachine machine) {
+        groups.all().forEach(group -> group.on(machine.nodeId()).onDied());
+    }
+
+    @Override
+    public boolean mend(final SimMachine machine, final Throwable complaint) {
+        return loss.mend(machine, complaint);
+    }
+
+    @Override
+    public boolean strike(final Fault fault) {
+        final SimGroup group = groups.choose(fault.parameter());
+        switch (fault.kind()) {
+            case MEMBERSHIP -> {
+                if (!loss.hasStruck()) {
+                    operator.move(group, fault.node());
+                }
+            }
+            case BIT_ROT, WORN_PAGE, LOST_FILE, WIPE -> {
+                if (groups.all().stream().noneMatch(operator::isMoving)) {
+                    loss.strike(fault);
+                }
+            }
+            case TRANSFER -> operator.transfer(group, fault.node());
+            case SPLIT -> callers.get(fault.node() % CALLERS).split(++splits);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public List<? extends ClientProcess> clients() {
+        return callers;
+    }
+}
