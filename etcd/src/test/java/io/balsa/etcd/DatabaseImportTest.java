@@ -9,7 +9,11 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.etcd.bolt.BoltFile;
+import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.kv.KvException;
+import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvLogins;
@@ -40,6 +44,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -165,6 +170,44 @@ final class DatabaseImportTest {
             assertThat(place).isEmptyDirectory();
         }
         damagePages(file, Arrays.copyOf(whole, whole.length - 32));
+    }
+
+    @Test
+    void shouldGiveEachImportOfAFileTheSameSecret() throws Exception {
+        final Path file = exportWithRoot(null);
+
+        try (GatewayNode one = start(file);
+                GatewayNode other = start(file)) {
+            assertThat(one.store().callers().rootToken())
+                    .isNotNull()
+                    .isEqualTo(other.store().callers().rootToken());
+        }
+    }
+
+    @Test
+    void shouldNotLockTheAdministratorOutOfAnExport() throws Exception {
+        try (GatewayNode node = start(exportWithRoot(new KvPassword(new byte[16], 1, new byte[32])))) {
+            assertThat(node.store().callers().version()).isOne();
+            assertThat(node.store().callers().isEnabled()).isFalse();
+        }
+    }
+
+    private Path exportWithRoot(final @Nullable KvPassword password) throws IOException {
+        try (ScratchFile scratch = new ScratchFile(folder, 0)) {
+            final BoltFile file = new BoltFile(scratch);
+            for (final String name : List.of("key", "lease", "meta")) {
+                file.bucket(name).finish();
+            }
+            DatabaseRights.write(
+                    new KvUsers.Version(
+                            KvRights.NONE
+                                    .withUser("root", new KvRights.User(password, List.of("root")))
+                                    .enabled(true),
+                            1),
+                    file);
+            file.finish();
+            return Files.write(folder.resolve("db"), scratch.read(0, (int) scratch.length()));
+        }
     }
 
     /** Without a checksum, damage can stay unnoticed. But it must never cause another kind of failure. */
