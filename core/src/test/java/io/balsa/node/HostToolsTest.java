@@ -140,6 +140,26 @@ class HostToolsTest {
         }
     }
 
+    @Test
+    void shouldNotRepeatTheSplitsOfTheOldClusterAfterARestore() {
+        final TestHosts.Machines machines = (hostId, groupId) -> new PurseMachine();
+        try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
+            hosts.create(IntStream.of(0), 1);
+            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 1)));
+            backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
+        }
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
+
+        try (TestHosts hosts = new TestHosts(root.resolve("new"), 2, machines, config -> config.clusterId(46))) {
+            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 2)));
+            hosts.stop(1);
+            TestHosts.await(hosts.start(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 3)));
+
+            assertThat(hosts.host(1).groups()).containsExactly(0, 2, 3);
+            assertThat(hosts.host(2).groups()).containsExactly(1);
+        }
+    }
+
     private static void awaitHost3(final TestHosts hosts) {
         IntStream.range(0, GROUPS)
                 .forEach(id -> TestHosts.await(

@@ -99,7 +99,7 @@ public final class ReplicaSplits {
     /** Starts or continues the creation of a group. Returns whether it has ended. */
     private boolean tryCreate(final ChildGroup child, final @Nullable Split split) {
         final int nodeId = parts.config().nodeId();
-        if (child.memberIds().contains(nodeId)) {
+        if (child.memberIds().contains(nodeId) && (split != null || !isFromBackup(child))) {
             final CompletableFuture<Void> asked = creation == null ? ask(child, split) : creation;
             creation = asked;
             if (!asked.isDone()) {
@@ -115,6 +115,13 @@ public final class ReplicaSplits {
         }
         parts.apply().splits().onSettled(child);
         return true;
+    }
+
+    /** A restored log begins, and gets its origin, after the splits of the old cluster. The restore has placed their groups anew. */
+    private boolean isFromBackup(final ChildGroup child) {
+        return creation == null
+                && child.index()
+                        <= parts.recovery().state().readOrigin().origin().index();
     }
 
     private CompletableFuture<Void> ask(final ChildGroup child, final @Nullable Split split) {
