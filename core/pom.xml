@@ -279,6 +279,7 @@
             <include>io/balsa/consensus/RaftStatus.java</include>
             <include>io/balsa/consensus/RecoveredState.java</include>
             <include>io/balsa/consensus/Refusal.java</include>
+            <include>io/balsa/consensus/Rest.java</include>
             <include>io/balsa/consensus/Role.java</include>
             <include>io/balsa/consensus/SnapshotVerdict.java</include>
             <include>io/balsa/consensus/Stamps.java</include>

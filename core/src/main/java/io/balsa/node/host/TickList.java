@@ -18,6 +18,9 @@ final class TickList {
     /** Up to this number of awake replicas, each tick visits all of them. */
     private static final int LEAST_VISITS = 128;
 
+    /** Alarms per tick. Without a limit, each late tick would wake more replicas, and make the next one later. */
+    private static final int MOST_ALARMS = 512;
+
     private final ArrayDeque<Slot> awake = new ArrayDeque<>();
     private final PriorityQueue<Slot> alarms = new PriorityQueue<>(Comparator.comparingLong(slot -> slot.alarmTick));
     private final int longestGapTicks;
@@ -75,7 +78,9 @@ final class TickList {
     /** Begins a tick of the host. The caller then visits each slot of {@link #nextDue}. */
     void beginTick(final long missedTicks) {
         elapsedTicks += 1 + missedTicks;
-        while (!alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks) {
+        for (int left = MOST_ALARMS;
+                left > 0 && !alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks;
+                left--) {
             final Slot slot = alarms.remove();
             slot.alarmTick = NEVER;
             wake(slot);
@@ -111,6 +116,6 @@ final class TickList {
         if (!awake.isEmpty()) {
             return 0;
         }
-        return alarms.isEmpty() ? NEVER : alarms.element().alarmTick - elapsedTicks - 1;
+        return alarms.isEmpty() ? NEVER : Math.max(0, alarms.element().alarmTick - elapsedTicks - 1);
     }
 }

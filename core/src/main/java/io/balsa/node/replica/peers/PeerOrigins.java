@@ -97,7 +97,9 @@ public final class PeerOrigins implements OriginHandler {
 
     @Override
     public void onReport(final int from, final OriginReport origin) {
-        origins.onReport(from, origin);
+        // Nearly all peers have the same origin as this node. Sharing its object saves memory with many groups.
+        final OriginReport known = origins.of(nodeId);
+        origins.onReport(from, origin.isCommitted() && origin.equals(known) ? known : origin);
     }
 
     @Override
