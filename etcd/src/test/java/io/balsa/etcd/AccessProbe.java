@@ -31,6 +31,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -91,7 +92,15 @@ final class AccessProbe implements AutoCloseable {
 
     String json(final String path, final String json, final byte @Nullable [] token) {
         try (JsonCall call = open(path, json, token)) {
+            // A removed node closes the connection without sending a byte.
+            call.lines().mark(1);
+            if (call.lines().read() < 0) {
+                return "UNAVAILABLE";
+            }
+            call.lines().reset();
             return call.next();
+        } catch (final SocketException e) {
+            return "UNAVAILABLE";
         } catch (final SocketTimeoutException e) {
             return "DEADLINE_EXCEEDED";
         } catch (final IOException e) {
