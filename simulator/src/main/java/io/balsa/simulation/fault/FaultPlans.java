@@ -472,7 +472,7 @@ public final class FaultPlans {
         final FaultPlan groups = new FaultPlan("groups", 6).withGroups();
         final EnumSet<FaultKind> kinds = EnumSet.range(DROP, GUEST);
         kinds.addAll(EnumSet.of(ROLLING_RESTART, BLOCKED_COMMAND, OUT_OF_MEMORY));
-        kinds.removeAll(EnumSet.of(DROP, REPEAT, REORDER, ECHO, BIT_ROT));
+        kinds.remove(BIT_ROT);
         kinds.forEach(kind -> groups.with(kind, 0.08));
         return groups.with(SPLIT, 0.5).with(MEMBERSHIP, 0.5);
     }

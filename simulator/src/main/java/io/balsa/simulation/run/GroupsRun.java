@@ -2,10 +2,12 @@ package io.balsa.simulation.run;
 
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.cluster.SimCluster;
+import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.groups.GroupCluster;
 import io.balsa.simulation.safety.LinearizabilityChecker;
 import io.balsa.simulation.settings.SimLoad;
+import java.util.stream.Stream;
 
 /** A storm and a calm, as in {@link Simulation}, for hosts with many groups. Threading: one thread. */
 final class GroupsRun {
@@ -34,8 +36,21 @@ final class GroupsRun {
             groups.start();
             cluster.scheduler().runUntil(stormNs);
             injector.calm();
+            renewUnreliableConnections();
             groups.checkCalm();
             LinearizabilityChecker.check(cluster.history().operations());
         });
+    }
+
+    /** Groups stay safe if single messages are lost, repeated or late. But to wake each other, they need a connection like that of TCP. */
+    private void renewUnreliableConnections() {
+        if (Stream.of(FaultKind.DROP, FaultKind.REPEAT, FaultKind.REORDER, FaultKind.ECHO)
+                .anyMatch(cluster.effects()::hasStruck)) {
+            for (int high = 2; high <= cluster.machines().size(); high++) {
+                for (int low = 1; low < high; low++) {
+                    cluster.network().breakConnection(cluster.network().connection(low, high));
+                }
+            }
+        }
     }
 }
