@@ -1,0 +1,86 @@
+package ranges;
+
+import io.balsa.client.ClientException;
+import io.balsa.simulation.safety.Operation;
+import io.balsa.simulation.safety.Operation.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Threads that read, write and swap random keys, and record each call. A written value is the number of its call. */
+final class Callers implements AutoCloseable {
+    private static final int THREADS = 6;
+    /** Half of the calls use a few keys in all ranges, so that calls for one key overlap. */
+    private static final int HOT_KEYS = 10;
+
+    private final List<Operation> history = new ArrayList<>();
+    private final AtomicInteger answeredCount = new AtomicInteger();
+    private final RangeClient client;
+    private final int keyCount;
+    private final List<CompletableFuture<Void>> threads;
+    private volatile boolean isStopped;
+
+    Callers(final RangeClient client, final int keyCount) {
+        this.client = client;
+        this.keyCount = keyCount;
+        threads = IntStream.range(0, THREADS)
+                .mapToObj(caller -> CompletableFuture.runAsync(() -> run(caller), task -> new Thread(task).start()))
+                .toList();
+    }
+
+    private void run(final int caller) {
+        final Random random = new Random(caller);
+        while (!isStopped) {
+            final int key = random.nextBoolean() ? random.nextInt(keyCount) : random.nextInt(HOT_KEYS) * keyCount / HOT_KEYS;
+            try {
+                final long seen = call(caller, Kind.READ, key, 0);
+                call(caller, random.nextBoolean() ? Kind.WRITE : Kind.SWAP, key, seen);
+            } catch (final ClientException e) {
+                // The call stays in the history without an answer: it may or may not have had an effect.
+                System.out.println("a call has failed: " + e.getMessage());
+            }
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+
+    private long call(final int caller, final Kind kind, final int key, final long expected) {
+        final Operation call;
+        synchronized (history) {
+            call = new Operation(history.size() + 1L, caller, kind, key, expected, System.nanoTime());
+            history.add(call);
+        }
+        final String name = "key-" + key;
+        final long result = switch (kind) {
+            case READ -> Long.parseLong("0" + client.get(name));
+            case SWAP -> client.swap(name, expected == 0 ? "" : "" + expected, "" + call.id()) ? 1 : 0;
+            case WRITE -> {
+                client.put(name, "" + call.id());
+                yield 0;
+            }
+        };
+        call.answer(result, System.nanoTime());
+        answeredCount.incrementAndGet();
+        return result;
+    }
+
+    int answeredCount() {
+        return answeredCount.get();
+    }
+
+    /** Stops the threads, reads every key so that no lost write stays unseen, and returns all calls. */
+    List<Operation> finish() {
+        close();
+        IntStream.range(0, keyCount).forEach(key -> call(0, Kind.READ, key, 0));
+        return history;
+    }
+
+    @Override
+    public void close() {
+        isStopped = true;
+        threads.forEach(CompletableFuture::join);
+    }
+}
