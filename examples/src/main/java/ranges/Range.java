@@ -114,14 +114,22 @@ public final class Range extends TypedRocksStateMachine<Range.Command, String, R
             return new Value("");
         }
         final int keptCount = keyCount / 2;
-        final byte[] middle = batch.scan(VALUES, null, keptCount + 1).get(keptCount).getKey();
+        final byte[] middle =
+                batch.scan(VALUES, null, keptCount + 1).get(keptCount).getKey();
         final Moved moved = new Moved(keyOf(middle), split.groupId());
         final Moved[] earlier = moves(batch);
         // The new range ends where this one has ended so far.
         final Moved[] end = Arrays.copyOfRange(earlier, Math.max(0, earlier.length - 1), earlier.length);
-        batch.split(split.groupId(), middle, null, List.of(
-                Map.entry(KEY_COUNT, Codec.LONG.encode((long) keyCount - keptCount)), Map.entry(MOVES, MOVED.encode(end))));
-        batch.put(MOVES, MOVED.encode(Stream.concat(Stream.of(earlier), Stream.of(moved)).toArray(Moved[]::new)));
+        batch.split(
+                split.groupId(),
+                middle,
+                null,
+                List.of(
+                        Map.entry(KEY_COUNT, Codec.LONG.encode((long) keyCount - keptCount)),
+                        Map.entry(MOVES, MOVED.encode(end))));
+        batch.put(
+                MOVES,
+                MOVED.encode(Stream.concat(Stream.of(earlier), Stream.of(moved)).toArray(Moved[]::new)));
         onResized.accept(add(KEY_COUNT, keptCount - keyCount, batch));
         return moved;
     }

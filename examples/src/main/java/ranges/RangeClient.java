@@ -15,7 +15,8 @@ import java.util.function.Function;
  * session remembers the first answer. So the command is applied once, even if its key has moved in between.
  */
 public final class RangeClient implements AutoCloseable {
-    private final NavigableMap<String, Integer> groupByFirstKey = new ConcurrentSkipListMap<>(Map.of("", Range.FIRST_GROUP));
+    private final NavigableMap<String, Integer> groupByFirstKey =
+            new ConcurrentSkipListMap<>(Map.of("", Range.FIRST_GROUP));
     private final GroupClient groups;
 
     /** Creates a client, which needs the address of at least one running host. */
@@ -35,10 +36,12 @@ public final class RangeClient implements AutoCloseable {
 
     /** Sets the value of a key if it has the expected one, and returns whether it had. */
     public boolean swap(final String key, final String expected, final String value) {
-        return send(key, range -> range.command(new Range.Swap(key, expected, value))).equals(expected);
+        return send(key, range -> range.command(new Range.Swap(key, expected, value)))
+                .equals(expected);
     }
 
-    private String send(final String key, final Function<TypedClient<Range.Command, String, Range.Result>, Range.Result> request) {
+    private String send(
+            final String key, final Function<TypedClient<Range.Command, String, Range.Result>, Range.Result> request) {
         while (true) {
             final int groupId = groupByFirstKey.floorEntry(key).getValue();
             final Range.Result result = request.apply(new TypedClient<>(groups.group(groupId), Range.CODECS));

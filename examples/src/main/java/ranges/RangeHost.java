@@ -35,11 +35,13 @@ public final class RangeHost {
         final NodeConfig config = NodeConfig.fromProperties(settings);
         final Set<Integer> large = ConcurrentHashMap.newKeySet();
         try (SharedDatabase database = SharedDatabase.open(Path.of(config.dataDirectory() + "-rocksdb"), 64 << 20);
-                RaftHost host = RaftHost.launch(config, groupId -> new Range(database, groupId, keyCount -> {
-                    if (keyCount > MAX_KEYS) {
-                        large.add(groupId);
-                    }
-                }));
+                RaftHost host = RaftHost.launch(
+                        config,
+                        groupId -> new Range(database, groupId, keyCount -> {
+                            if (keyCount > MAX_KEYS) {
+                                large.add(groupId);
+                            }
+                        }));
                 GroupClient client = GroupClient.open(ClientConfig.of(host))) {
             while (host.failure() == null) {
                 for (final int groupId : large) {

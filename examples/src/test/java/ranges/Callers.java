@@ -35,7 +35,8 @@ final class Callers implements AutoCloseable {
     private void run(final int caller) {
         final Random random = new Random(caller);
         while (!isStopped) {
-            final int key = random.nextBoolean() ? random.nextInt(keyCount) : random.nextInt(HOT_KEYS) * keyCount / HOT_KEYS;
+            final int key =
+                    random.nextBoolean() ? random.nextInt(keyCount) : random.nextInt(HOT_KEYS) * keyCount / HOT_KEYS;
             try {
                 final long seen = call(caller, Kind.READ, key, 0);
                 call(caller, random.nextBoolean() ? Kind.WRITE : Kind.SWAP, key, seen);
@@ -54,14 +55,15 @@ final class Callers implements AutoCloseable {
             history.add(call);
         }
         final String name = "key-" + key;
-        final long result = switch (kind) {
-            case READ -> Long.parseLong("0" + client.get(name));
-            case SWAP -> client.swap(name, expected == 0 ? "" : "" + expected, "" + call.id()) ? 1 : 0;
-            case WRITE -> {
-                client.put(name, "" + call.id());
-                yield 0;
-            }
-        };
+        final long result =
+                switch (kind) {
+                    case READ -> Long.parseLong("0" + client.get(name));
+                    case SWAP -> client.swap(name, expected == 0 ? "" : "" + expected, "" + call.id()) ? 1 : 0;
+                    case WRITE -> {
+                        client.put(name, "" + call.id());
+                        yield 0;
+                    }
+                };
         call.answer(result, System.nanoTime());
         answeredCount.incrementAndGet();
         return result;

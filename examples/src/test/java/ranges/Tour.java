@@ -51,7 +51,7 @@ public final class Tour implements AutoCloseable {
         ScriptProgram.run("ranges", arguments, () -> {
             if (arguments.length > 0) {
                 System.err.println("ranges: unexpected argument: " + arguments[0] + "; see scripts/ranges --help");
-return 2;
+                return 2;
             }
             final Path folder = Files.createTempDirectory("balsa-ranges-");
             try (Tour tour = new Tour(folder)) {
@@ -89,7 +89,9 @@ return 2;
 
             System.out.println("5. Host 1 starts again");
             start(1);
-            await(survey -> survey.hosts().size() == 4 && survey.groups().keySet().stream().allMatch(id -> survey.problemOf(id).isEmpty()));
+            await(survey -> survey.hosts().size() == 4
+                    && survey.groups().keySet().stream()
+                            .allMatch(id -> survey.problemOf(id).isEmpty()));
 
             System.out.println("6. Every key is read, and the history is checked");
             final List<Operation> history = callers.finish();
@@ -119,9 +121,17 @@ return 2;
         }
         final ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), RangeHost.class.getName(), settings.toString());
-        java.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("host-" + hostId + ".log").toFile()));
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                RangeHost.class.getName(),
+                settings.toString());
+        java.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve("host-" + hostId + ".log").toFile()));
         processes.put(hostId, java.start());
     }
 
@@ -139,8 +149,10 @@ return 2;
             } catch (final ClientException e) {
                 state = "no host answers yet";
             }
-            if (System.nanoTime() - startNs > PATIENCE_NS || !processes.values().stream().allMatch(Process::isAlive)) {
-                throw new IllegalStateException("a host has ended, or the step takes too long: " + state + "; see the logs in " + folder);
+            if (System.nanoTime() - startNs > PATIENCE_NS
+                    || !processes.values().stream().allMatch(Process::isAlive)) {
+                throw new IllegalStateException(
+                        "a host has ended, or the step takes too long: " + state + "; see the logs in " + folder);
             }
             if (isDone || round % 8 == 0) {
                 System.out.println("   " + state);
@@ -150,7 +162,8 @@ return 2;
 
     private static String describe(final HostSurvey survey) {
         return survey.hosts().keySet().stream()
-                .map(id -> "host " + id + " leads " + count(survey, id, replica -> replica.leaderId() == id) + " of " + count(survey, id, replica -> true))
+                .map(id -> "host " + id + " leads " + count(survey, id, replica -> replica.leaderId() == id) + " of "
+                        + count(survey, id, replica -> true))
                 .collect(Collectors.joining(", ", "ranges: " + survey.groups().size() + "; ", ""));
     }
 
