@@ -200,7 +200,7 @@ class ArchitectureTest {
                 .resideInAPackage("io.balsa.node.*..")
                 .should()
                 .dependOnClassesThat()
-                .haveNameMatching("io.balsa.node.(RaftNode|MachineEnvironment|OwnClient)"));
+                .haveNameMatching("io.balsa.node.(RaftNode|RaftHost|RaftGroup|MachineEnvironment|OwnClient)"));
         check(noClasses()
                 .that()
                 .resideInAPackage("io.balsa.node.snapshot")

@@ -65,7 +65,10 @@ public final class RaftGroup {
         return client().queryAsync(query, mode);
     }
 
-    /** Returns the client behind {@link #submit}, which also offers events and calls without allocation. The host closes it. */
+    /**
+     * Returns the client behind {@link #submit}, which also offers calls that block, and calls without allocation. It follows the group to other
+     * hosts, even after a removal from this one. It is closed with the host. Closing it earlier releases its session and its memory.
+     */
     public BalsaClient client() {
         return host.clientOf(id);
     }

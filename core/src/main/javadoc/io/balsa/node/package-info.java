@@ -7,5 +7,7 @@
  *
  * <p>{@link io.balsa.node.NodeStatus} shows what a running node does. A {@link io.balsa.node.LeadershipListener} is notified when its node
  * becomes leader, and when the node may lose leadership. {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from a backup.
+ *
+ * <p>{@link io.balsa.node.RaftHost} runs replicas of many groups in one process.
  */
 package io.balsa.node;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,6 +75,41 @@ class GroupIsolationTest extends CountingHosts {
         });
 
         assertThat(flood.finish() + 3).isEqualTo(add(1, BAD));
+    }
+
+    @Test
+    void shouldLetAFloodFillOnlyItsShareOfASync() {
+        start(1, config -> config.threadingMode(ThreadingMode.INVOKER)
+                .set(NodeSetting.ELECTION_TICKS, 10)
+                .set(NodeSetting.SYNC_STALL_MS, 0));
+        final RaftHost host = hosts.host(1);
+        run(host::doWork, CompletableFuture.allOf(host.create(BAD, 1), host.create(GOOD, 1))::isDone);
+        final RaftGroup bad = host.group(BAD);
+        final RaftGroup good = host.group(GOOD);
+        run(host::doWork, CompletableFuture.allOf(bad.submit(ADD), good.submit(ADD))::isDone);
+        final long before = bad.status().lastIndex();
+        final Runnable withoutSyncs = host.invokedAgents().consensus()::invoke;
+        final Runnable appendToGood = () -> {
+            final long lastIndex = good.status().lastIndex();
+            new GroupLoad(8).offer(good.client(), 1);
+            run(withoutSyncs, () -> good.status().lastIndex() > lastIndex);
+        };
+
+        appendToGood.run();
+        new GroupLoad(16 << 10).offer(bad.client(), 30);
+        run(withoutSyncs, () -> bad.status().lastIndex() >= before + 4);
+        IntStream.range(0, 10).forEach(i -> appendToGood.run());
+
+        // Four commands, each perhaps behind an entry with the time.
+        assertThat(bad.status().lastIndex() - before).isLessThanOrEqualTo(8);
+        run(host::doWork, () -> machine(1, BAD).count == 31);
+    }
+
+    private static void run(final Runnable step, final BooleanSupplier isDone) {
+        await("the end of the steps", () -> {
+            step.run();
+            return isDone.getAsBoolean();
+        });
     }
 
     @Thorough

@@ -32,6 +32,11 @@ record GroupFront(Replica replica, Supplier<StatusSource> status, Lock lock) imp
         return replica.parts().status().get(Figure.LOG_ORIGIN);
     }
 
+    /** Without users, sessions have no owners, and there is no need to wait. */
+    private boolean hasUsers() {
+        return replica.parts().apply().users().areKnown();
+    }
+
     boolean isMember(final int nodeId) {
         return replica.parts().status().membership().contains(nodeId);
     }
@@ -43,6 +48,9 @@ record GroupFront(Replica replica, Supplier<StatusSource> status, Lock lock) imp
 
     @Override
     public boolean canOpenOwned() {
+        if (!hasUsers()) {
+            return true;
+        }
         lock.lock();
         try {
             return replica.sessionOwners().canOpenOwned();
@@ -53,6 +61,9 @@ record GroupFront(Replica replica, Supplier<StatusSource> status, Lock lock) imp
 
     @Override
     public Decision mayUse(final long sessionId, final String user) {
+        if (!hasUsers()) {
+            return Decision.YES;
+        }
         lock.lock();
         try {
             return replica.sessionOwners().mayUse(sessionId, user);

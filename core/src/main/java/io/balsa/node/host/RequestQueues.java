@@ -4,6 +4,7 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.client.IngressRouter;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.pool.BufferPool;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop.
  */
 final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler> {
-    /** A group takes at most this much per turn, and one request more, while other groups are ready. */
-    private static final int TURN_BYTES = 32 << 10;
+    /**
+     * While other groups are awake, a group takes at most this much, and one request more, per turn and per sync. The commands of the others
+     * wait for the same sync, so a flood must not make it long.
+     */
+    private static final int SHARE_BYTES = 64 << 10;
     /** All queues together may take this many times the limit of one. */
     private static final long QUEUES_PER_POOL = 16;
     /** A queue may have this length even if other groups have used up the pool. */
@@ -40,7 +44,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final BufferPool pool;
     private final int limitBytes;
     private final int batch;
-    private @Nullable RecordQueue current;
+    private @Nullable Slot current;
 
     RequestQueues(final NodeConfig config, final Loop loop, final ClientPort port, final Executor portThread) {
         this.port = port;
@@ -76,7 +80,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         final Slot slot = replicas.slot(groupId);
         if (slot != null && slot.requests(pool).bytes() + length <= (pool.isExhausted() ? GRANTED_BYTES : limitBytes)) {
             slot.requests(pool).add(type, buffer, offset, length);
-            slot.giveTurn();
+            slot.markReady();
         } else {
             shedIds.add(connectionId);
             shedCount.incrementAndGet();
@@ -87,14 +91,27 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
 
     /** Passes the requests of one turn to a replica. Returns the amount of work. */
     int submit(final Slot slot, final long nowNs) {
-        current = slot.requests(pool);
+        current = slot;
         return slot.replica().submit(this, nowNs);
     }
 
     @Override
     public int applyAsInt(final IngressHandler handler) {
-        final RecordQueue queue = Objects.requireNonNull(current);
-        final int leftBytes = replicas.readyCount() > 1 ? Math.max(0, queue.bytes() - TURN_BYTES) : 0;
+        final Slot slot = Objects.requireNonNull(current);
+        if (!slot.hasRequests()) {
+            return 0;
+        }
+        final RecordQueue queue = slot.requests(pool);
+        final RaftStatus raft = slot.replica().parts().raft().status();
+        final long lastIndex = raft.lastIndex();
+        final boolean isAlone = replicas.awakeCount() <= 1 && replicas.readyCount() <= 1;
+        if (isAlone
+                || raft.persistedIndex() >= Math.min(lastIndex, slot.unsyncedFromIndex)
+                || !slot.replica().parts().raft().isLeader()) {
+            slot.unsyncedBytes = 0;
+        }
+        final int waitingBytes = queue.bytes();
+        final int leftBytes = isAlone ? 0 : Math.max(0, waitingBytes - SHARE_BYTES + slot.unsyncedBytes);
         int count = 0;
         while (count < batch
                 && queue.bytes() > leftBytes
@@ -102,6 +119,10 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
                         handler, queue.firstType(), queue.buffer(), queue.firstOffset(), queue.firstLength())) {
             queue.removeFirst();
             count++;
+        }
+        if (raft.lastIndex() > lastIndex) {
+            slot.unsyncedFromIndex = slot.unsyncedBytes == 0 ? lastIndex + 1 : slot.unsyncedFromIndex;
+            slot.unsyncedBytes += waitingBytes - queue.bytes();
         }
         return count;
     }

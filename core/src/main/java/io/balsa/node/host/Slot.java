@@ -22,6 +22,10 @@ final class Slot implements Schedule {
     private @Nullable Replica replica;
     private @Nullable RecordQueue requests;
 
+    // Fields of RequestQueues
+    long unsyncedFromIndex;
+    int unsyncedBytes;
+
     // Fields of ReadyList
     @Nullable
     Slot nextWoken;
@@ -78,15 +82,9 @@ final class Slot implements Schedule {
         return requests != null && !requests.isEmpty();
     }
 
-    /** Like {@link #markReady}, for work that cannot restart the election timer. */
-    void giveTurn() {
-        ready.add(this);
-    }
-
     @Override
     public void markReady() {
         events.enter(groupId);
-
         ready.add(this);
     }
 

@@ -1,4 +1,4 @@
-/** What a node has once: threads, sockets, rings, addresses, the sync and the only loop. Start with {@code DutyCycle}. */
+/** What a node has once: threads, sockets, rings, addresses, and the loops with their syncs. Start with {@code DutyCycle}. */
 @NullMarked
 package io.balsa.node.host;
 
