@@ -205,7 +205,7 @@ class SharedLogTest {
                         groups[id].append(index, 1, EntryType.COMMAND, payload, 0, payload.capacity());
                         groups[id].map(index, 1, 1, range);
                         groups[id].requestSync(index);
-                        groups[id].compactPrefix(index / 50 * 50);
+                        groups[id].compactPrefix(index - index % 50);
                     }
                     log.cycle();
                     log.sync();
