@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,13 +95,26 @@ public final class HostAdmin {
                             + known.groupId() + ", hosts=" + known.firstMembers() + "; choose another id");
                 }
             }
-            for (final int hostId : members) {
+            // All hosts at once, or the first one would lead all groups.
+            forAll(members, hostId -> {
                 for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
                     final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
                             .filter(id -> needed(survey.groups().get(id), hostId) == operation);
                     changeAll(calls, survey, hostId, operation, ids, members);
                 }
-            }
+            });
+        }
+    }
+
+    private static void forAll(final List<Integer> hostIds, final IntConsumer action) {
+        try {
+            CompletableFuture.allOf(hostIds.stream()
+                            .map(id -> CompletableFuture.runAsync(
+                                    () -> action.accept(id), task -> new Thread(task, "balsa-admin").start()))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof ClientException cause ? cause : e;
         }
     }
 

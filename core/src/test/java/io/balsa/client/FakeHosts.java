@@ -153,7 +153,7 @@ final class FakeHosts implements AutoCloseable {
             this.id = id;
             selector = ClientWiring.open(ClientConfig.of(addresses.get(id)), SelectorProvider.provider())
                     .selector();
-            gatewayId = 1000 + id;
+            gatewayId = 1000L + id;
             gateway = new ClientGateway(
                     selector, () -> {}, FakeNode.config(id, addresses).build(), ingress, egress, reply -> {});
             gateway.removeGroup(0);

@@ -53,6 +53,7 @@ public final class ReplicaParts {
     private final StateMachine stateMachine;
     private final NodeCounters counters;
     private final Raft raft;
+    private final boolean hasGroups;
     private final PeerOrigins peerOrigins;
     private final TermStamps stamps;
     private final Zones zones;
@@ -84,6 +85,7 @@ public final class ReplicaParts {
             final StateMachine service,
             final PublishedStatus status,
             final HostServices host) {
+        hasGroups = host.hasGroups();
         final int nodeId = config.nodeId();
         this.config = config;
         this.seat = seat;
@@ -206,6 +208,9 @@ public final class ReplicaParts {
                 networkCounters,
                 codecs());
         dispatcher.compareStamps(stamps);
+        if (hasGroups) {
+            dispatcher.letLearnersRejoin();
+        }
         dispatcher.compareExceptions(states.exceptions());
         if (config.isOn(NodeSetting.WITNESS)) {
             dispatcher.storeNoPayloads();

@@ -66,6 +66,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final PeerCodecs codecs;
 
     private @Nullable ExceptionCountHandler exceptionCounts;
+    private boolean letsLearnersRejoin;
 
     /**
      * Creates the dispatcher of a group.
@@ -134,6 +135,11 @@ public final class PeerDispatcher implements FrameHandler {
     /** Lets this node detect a term that had two leaders. Called before the first message. */
     public void compareStamps(final TermStamps stamps) {
         appends.compareStamps(stamps);
+    }
+
+    /** Turns on {@link Raft#onRejoinRequest}. */
+    public void letLearnersRejoin() {
+        letsLearnersRejoin = true;
     }
 
     @Override
@@ -347,7 +353,11 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, readId, 0)) {
             return "number out of range";
         }
-        raft.onReadRequest(from, term, readId, message.flags().unanimous());
+        if (letsLearnersRejoin && message.flags().unanimous()) {
+            raft.onRejoinRequest(from, term, readId);
+        } else {
+            raft.onReadRequest(from, term, readId, message.flags().unanimous());
+        }
         return null;
     }
 

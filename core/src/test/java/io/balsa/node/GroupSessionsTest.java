@@ -1,0 +1,133 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.EventHandler;
+import io.balsa.client.GroupClient;
+import io.balsa.client.HostAdmin;
+import io.balsa.client.ReadMode;
+import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.Events;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.SessionEnd;
+import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateSnapshot;
+import io.balsa.testing.Thorough;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A {@link GroupClient} with real hosts. */
+class GroupSessionsTest {
+    private final List<String> received = new CopyOnWriteArrayList<>();
+
+    @Test
+    @Thorough
+    void shouldDeliverEventsAndLongReadsOfAGroupThatMoves(@TempDir final Path directory) {
+        final byte[] large = new byte[400_000];
+        Arrays.fill(large, (byte) 7);
+        try (TestHosts hosts = new TestHosts(
+                        directory, 3, (hostId, groupId) -> new Broadcaster(), settings -> settings.adminUsers("*")
+                                .set(NodeSetting.HOST_LOOPS, 2)
+                                .set(NodeSetting.MAX_COMMAND_BYTES, large.length)
+                                .set(NodeSetting.MAX_RESPONSE_BYTES, large.length)
+                                .set(NodeSetting.SEGMENT_BYTES, 8 << 20));
+                GroupClient client = GroupClient.open(ClientConfig.of(hosts.clientAddresses()), Receiver::new)) {
+            hosts.create(IntStream.of(1, 2), 1, 2);
+            client.group(1).command(large);
+            client.group(2).command(large);
+
+            HostAdmin.of(ClientConfig.of(hosts.clientAddresses()))
+                    .drain(hosts.leader(1).status().leaderId(), line -> {});
+            TestHosts.await(hosts.host(3).group(1).submit(large));
+
+            TestHosts.await("the event for an idle client", () -> received.size() >= 3);
+            assertThat(received).containsExactlyInAnyOrder("1/1", "2/1", "1/2");
+            for (final ReadMode mode : List.of(
+                    ReadMode.LINEARIZABLE,
+                    ReadMode.LEASE,
+                    ReadMode.LOCAL,
+                    ReadMode.localWithin(Duration.ofSeconds(1)))) {
+                assertThat(client.group(2).query(large, mode)).isEqualTo(large);
+            }
+        }
+    }
+
+    private final class Receiver implements EventHandler {
+        private final int groupId;
+
+        Receiver(final int groupId) {
+            this.groupId = groupId;
+        }
+
+        @Override
+        public void onEvent(final long number, final DirectBuffer buffer, final int offset, final int length) {
+            received.add(groupId + "/" + number);
+        }
+
+        @Override
+        public void onEventsMissed(final long firstNumber, final long lastNumber) {
+            received.add("missed");
+        }
+
+        @Override
+        public void onSessionLost() {
+            received.add("lost");
+        }
+    }
+
+    /** Sends an event to all sessions for each command, and echoes queries. */
+    private static final class Broadcaster implements SessionStateMachine {
+        private final Set<Long> sessions = new TreeSet<>();
+        private Events events;
+
+        @Override
+        public void useEvents(final Events own) {
+            events = own;
+        }
+
+        @Override
+        public void onSessionOpened(final long sessionId) {
+            sessions.add(sessionId);
+        }
+
+        @Override
+        public void onSessionClosed(final long sessionId, final SessionEnd reason) {
+            sessions.remove(sessionId);
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            sessions.forEach(sessionId -> events.send(sessionId, new byte[1]));
+        }
+
+        @Override
+        public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+            response.buffer().putBytes(0, query, offset, length);
+            response.length(length);
+        }
+
+        @Override
+        public StateSnapshot beginSnapshot() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close() {}
+
+        @Override
+        public void loadSnapshot(final SnapshotSource source) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.balsa.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.GroupClient;
+import io.balsa.client.HostAdmin;
+import io.balsa.client.RawHostCalls;
+import io.balsa.client.ReplicaReport;
+import io.balsa.client.RequestRejectedException;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.kv.tools.CommandLines;
+import io.balsa.kv.tools.TestAuthority;
+import io.balsa.kv.tools.cluster.ClusterProgram;
+import io.balsa.testing.Thorough;
+import io.balsa.tls.TlsMode;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HostAdminTest extends CountingHosts {
+    private static final int GROUPS = 12;
+
+    @Test
+    void shouldListButRefuseAllChangesByDefault() {
+        start(1, settings -> settings.set(NodeSetting.MAX_RESPONSE_BYTES, 1024));
+        hosts.create(IntStream.concat(IntStream.range(0, 70), IntStream.of(Integer.MAX_VALUE)), 1);
+
+        for (final Operation operation : EnumSet.complementOf(EnumSet.of(Operation.LIST))) {
+            assertThatThrownBy(() -> RawHostCalls.send(config(), 1, HostCall.of(operation, 5, 1, List.of(1))))
+                    .isInstanceOf(RequestRejectedException.class)
+                    .hasMessageContaining("admin.users");
+        }
+
+        assertThat(admin().survey().groups()).as("groups of all pages").hasSize(71);
+    }
+
+    @Test
+    @Thorough
+    void shouldAcceptOnlyTheNamedCertificates() {
+        final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
+        start(1, settings -> settings.adminUsers("anna, deploy").tls(authority.node(TlsMode.REQUIRED, 45, 1)));
+        final ClientConfig.Builder config = ClientConfig.builder().members(hosts.clientAddresses());
+
+        HostAdmin.of(config.tls(authority.issue(TlsMode.REQUIRED, "deploy")).build())
+                .create(1, 2, 1);
+
+        final ClientConfig other =
+                config.tls(authority.issue(TlsMode.REQUIRED, "bob")).build();
+        assertThatThrownBy(() -> HostAdmin.of(other).remove(1, 1))
+                .isInstanceOf(RequestRejectedException.class)
+                .hasMessageContaining("user=bob");
+        try (GroupClient client = GroupClient.open(other)) {
+            assertThat(IntStream.of(1, 2, 1)
+                            .mapToLong(id ->
+                                    CountingMachine.countOf(client.group(id).commandAsync(CountingMachine.ADD))))
+                    .containsExactly(1L, 1L, 2L);
+        }
+    }
+
+    @Test
+    @Thorough
+    void shouldApplyEachCommandOnceWhileHostsAreFilledAndDrained() {
+        start(3, settings -> settings.adminUsers("*"));
+        admin().create(0, GROUPS, 1, 2, 3);
+        final AtomicBoolean isLoaded = new AtomicBoolean(true);
+        final CompletableFuture<Void> load = inThread(() -> count(isLoaded));
+        try {
+            addHost(4);
+            assertThatThrownBy(
+                            () -> admin().balance(line -> Thread.currentThread().interrupt()))
+                    .hasMessageContaining("interrupted");
+            assertThat(Thread.interrupted()).isTrue();
+            final CompletableFuture<Void> second = inThread(() -> admin().balance(System.out::println));
+            admin().balance(System.out::println);
+            TestHosts.await(second);
+            assertThat(replicaCounts()).containsExactly(9, 9, 9, 9);
+
+            admin().drain(1, System.out::println);
+            assertThat(replicaCounts()).containsExactly(0, GROUPS, GROUPS, GROUPS);
+
+            hosts.kill(2);
+            admin().drain(2, System.out::println);
+            assertThat(admin().survey().groups().values())
+                    .allMatch(replicas -> replicas.get(0).voters().equals(List.of(1, 3, 4)));
+        } finally {
+            isLoaded.set(false);
+        }
+        TestHosts.await(load);
+    }
+
+    @Test
+    @Thorough
+    void shouldRefuseStepsOfAnOutdatedPlanAfterASoleVoterHasMovedAndReturned() {
+        start(3, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 1);
+        add(1, 7);
+        admin().drain(1, System.out::println);
+        final ReplicaReport away = admin().survey(7).groups().get(7).get(0);
+        admin().drain(away.hostId(), System.out::println);
+        admin().join(7, 3);
+
+        assertThatThrownBy(() -> RawHostCalls.send(
+                        config(), 1, new HostCall(Operation.DISCARD, 7, 1, 0, 0, away.appliedIndex(), List.of())))
+                .hasMessageContaining("may be in use");
+        assertThatThrownBy(() -> RawHostCalls.send(
+                        config(), 1, new HostCall(Operation.REPLACE, 7, 1, away.hostId(), 3, 0, away.voters())))
+                .hasMessageContaining("voters have changed");
+
+        assertThat(hosts.leader(7).status().membership().members()).containsExactly(1);
+        assertThat(add(1, 7)).isEqualTo(2);
+    }
+
+    @Test
+    @Thorough
+    void shouldOperateHostsFromTheCommandLine() {
+        start(3, settings -> settings.adminUsers("*"));
+        assertThat(run(0, "hosts create 1-6 --on 1,2")).contains("6 of 6");
+        assertThat(run(0, "hosts create 1-6 --on 1,2")).contains("6 of 6");
+        assertThat(run(1, "hosts create 6 --on 3")).contains("created on other hosts");
+        addToAll(1);
+        assertThat(run(0, "status")).contains("groups: 6");
+        assertThat(run(0, "status --json")).contains("\"voters\":[1,2]");
+        assertThat(run(0, "top --count 1")).contains("entries/s");
+        assertThat(run(0, "hosts balance --dry-run")).contains("to host 3");
+        assertThat(run(1, "add 3 --group 5")).contains("hosts join 5 --on 3");
+        run(0, "hosts join 5 --on 3");
+        assertThat(run(0, "add 3 --group 5")).contains("voters=(1 2 3)");
+        run(0, "lead 3 --group 5");
+        assertThat(run(0, "remove 1 --group 5")).contains("voters=(2 3)");
+        assertThat(run(0, "status --group 5")).contains("leader");
+        run(0, "top --group 5 --count 1");
+        assertThat(run(0, "hosts drain 1")).contains("done");
+        assertThat(run(0, "hosts groups --host 3")).hasLineCount(7);
+        run(2, "hosts remove 5");
+        run(2, "hosts remove 6-5 --everywhere");
+        run(2, "hosts drain 2 --group 5");
+        run(0, "hosts remove 5 --everywhere");
+        assertThat(run(1, "lead 2 --group 5")).contains("no host has the group");
+        hosts.kill(3);
+        assertThat(run(0, "status")).contains("healthy: 0", "host 3 does not answer");
+        final HostAdmin impatient = HostAdmin.of(ClientConfig.builder()
+                .members(hosts.clientAddresses())
+                .requestTimeout(Duration.ofSeconds(1))
+                .build());
+        assertThatThrownBy(() -> impatient.balance(line -> {}))
+                .hasMessageContainingAll("no more progress", "host 3 does not answer");
+    }
+
+    private String run(final int exitCode, final String words) {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(bytes, true, UTF_8);
+        final String[] arguments = (words + " --at " + hosts.clientAddresses().split(",", -1)[0]).split(" ", -1);
+        final int found = CommandLines.run(
+                ClusterProgram.commandLine(out, arguments).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
+        System.out.println("$ " + words + "\n" + bytes.toString(UTF_8));
+        assertThat(found).as(bytes.toString(UTF_8)).isEqualTo(exitCode);
+        return bytes.toString(UTF_8);
+    }
+
+    private void count(final AtomicBoolean goesOn) {
+        try (GroupClient client = GroupClient.open(config())) {
+            for (long round = 1; goesOn.get(); round++) {
+                final List<CompletableFuture<byte[]>> answers = IntStream.range(0, GROUPS)
+                        .mapToObj(id -> client.group(id).commandAsync(CountingMachine.ADD))
+                        .toList();
+                assertThat(answers).map(CountingMachine::countOf).containsOnly(round);
+            }
+        }
+    }
+
+    private void addHost(final int hostId) {
+        hosts.start(hostId);
+        TestHosts.await(
+                "the new host in a survey", () -> admin().survey().hosts().containsKey(hostId));
+    }
+
+    private List<Integer> replicaCounts() {
+        return admin().survey().hosts().values().stream()
+                .map(host -> host.replicas().size())
+                .toList();
+    }
+
+    private static CompletableFuture<Void> inThread(final Runnable work) {
+        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
+    }
+
+    private ClientConfig config() {
+        return ClientConfig.builder()
+                .members(hosts.clientAddresses())
+                .requestTimeout(Duration.ofSeconds(20))
+                .build();
+    }
+
+    private HostAdmin admin() {
+        return HostAdmin.of(config());
+    }
+}
