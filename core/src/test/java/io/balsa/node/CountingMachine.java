@@ -28,6 +28,10 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
         return new UnsafeBuffer(TestHosts.await(response)).getLong(0);
     }
 
+    private synchronized void increment() {
+        count++;
+    }
+
     @Override
     public void useTimers(final Timers own) {
         timers = own;
@@ -41,13 +45,13 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
 
     @Override
     public void onTimer(final long timerId, final long expiryMs) {
-        count++;
+        increment();
     }
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         beforeApply.run();
-        count++;
+        increment();
         if (command.buffer().getByte(command.offset()) == TIMER[0]) {
             timers.schedule(count, timers.timeMs() + 300);
         }

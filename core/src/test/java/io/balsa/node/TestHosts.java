@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.consensus.Role;
 import io.balsa.monitoring.Metric;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -140,7 +141,7 @@ public final class TestHosts implements AutoCloseable {
     @Override
     public void close() {
         running.values().stream()
-                .map(host -> CompletableFuture.runAsync(host::close, task -> new Thread(task).start()))
+                .map(host -> Background.run(host::close))
                 .toList()
                 .forEach(TestHosts::await);
         for (final RaftHost host : running.values()) {

@@ -45,8 +45,8 @@ final class GroupOperations {
     }
 
     private void begin(final int groupId, final Executor loop, final Operation operation) {
-        final CompletableFuture<Void> unused = CompletableFuture.supplyAsync(operation.steps(), loop)
-                .thenCompose(steps -> steps)
+        final CompletableFuture<Void> unused = CompletableFuture.completedFuture(operation.steps())
+                .thenComposeAsync(Supplier::get, loop)
                 .whenCompleteAsync(
                         (none, error) -> {
                             beginNext(groupId, loop);
