@@ -225,6 +225,7 @@ public final class ApplyAgent implements Agent {
         return (late != null && late.isOpen()) || hangingTicks() > 0 || hasWork(readableIndex());
     }
 
+    /** Returns the memory of this agent's loop. */
     public ApplyMemory memory() {
         return memory;
     }

@@ -59,6 +59,7 @@ public final class ApplyThread implements Agent {
         return idleStrategy;
     }
 
+    /** Returns the scratch for calls on this thread. */
     public CallScratch scratch() {
         return scratch;
     }

@@ -74,6 +74,7 @@ public final class Permits {
             return isHeld();
         }
 
+        /** Like {@link #tryTake}, but does not ask for a permit. */
         public boolean isHeld() {
             return state == State.HELD;
         }

@@ -16,7 +16,7 @@ class TimerSetTest {
         final TimerQueue wheel = new TimerQueue();
         long time = 0;
         while (set.size() < 3 * TimerSet.FEW) {
-            final long id = random.nextInt(2000) - 1000;
+            final long id = random.nextInt(2000) - 1000L;
             assertThat(set.expiryOf(id)).isEqualTo(wheel.expiryOf(id));
             switch (random.nextInt(5)) {
                 case 0 -> assertThat(set.remove(id)).isEqualTo(wheel.remove(id));

@@ -112,6 +112,7 @@ final class NodeProcesses implements AutoCloseable {
     }
 
     /** Returns the heap after a collection, plus the direct buffers, of all nodes. They must be JVMs. */
+    @SuppressWarnings("BanJNDI") // The address comes from a child of this process.
     long liveBytes() throws IOException {
         long bytes = 0;
         for (final Process process : processes) {
