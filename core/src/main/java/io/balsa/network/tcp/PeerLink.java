@@ -147,6 +147,10 @@ final class PeerLink implements Consumer<SelectionKey> {
             final int length,
             final ByteBuffer body,
             final boolean mayHold) {
+        if (isHeld && queue.free() < length + body.remaining()) {
+            // Otherwise the short messages of each cycle could keep a long one out for ever.
+            flush();
+        }
         final SocketChannel current = channel;
         if (current == null) {
             return false;

@@ -46,6 +46,21 @@ class TcpTransportTest {
     }
 
     @Test
+    void shouldTakeALongMessageBehindABatch() {
+        final TcpNode node3 = opened(new TcpNode(
+                3,
+                settings.withBuffers(MAX_MESSAGE_LENGTH, MAX_MESSAGE_LENGTH),
+                new RecordingHandler(),
+                node1.address()));
+        TcpNode.await("a connection", () -> node3.transport().isConnected(1), node1, node3);
+        node3.transport().batchWrites();
+
+        assertThat(offer(node3, 1, TestFrames.MIN_LENGTH, 0)).isTrue();
+        assertThat(offer(node3, 1, TestFrames.MIN_LENGTH, MAX_MESSAGE_LENGTH - TestFrames.MIN_LENGTH))
+                .isTrue();
+    }
+
+    @Test
     void shouldWriteABatchWithOneCall() {
         awaitConnected();
         node2.transport().batchWrites();
