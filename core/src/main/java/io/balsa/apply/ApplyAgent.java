@@ -692,6 +692,7 @@ public final class ApplyAgent implements Agent {
         return 1;
     }
 
+    /** Returns the splits of this replica. The state must be {@linkplain #isAtHand at hand}. */
     public Splits splits() {
         return splits;
     }

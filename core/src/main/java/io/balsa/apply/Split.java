@@ -40,6 +40,7 @@ public final class Split {
         this.state = state;
     }
 
+    /** Returns the id of the new group. */
     public int groupId() {
         return groupId;
     }
@@ -55,6 +56,7 @@ public final class Split {
         return new AppliedSnapshot(completion.apply(head), clock, sessions, state);
     }
 
+    /** Returns whether the state was taken or discarded, so that it cannot be written again. */
     public boolean isTaken() {
         return isTaken.get();
     }

@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Holds coins. A split hands over half of them and the timer 2. A timer adds a thousand times its id. Each answer is the number of coins. */
+@SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread at a time changes the coins.
 final class PurseMachine implements TimedStateMachine, SessionStateMachine {
     enum Kind {
         ADD,

@@ -143,19 +143,9 @@ class SplitTest {
         hosts.stop(3);
         await(send(0, Kind.SPLIT, 1));
         await(send(1, Kind.SPLIT, 2));
-        for (final int groupId : new int[] {0, 1}) {
-            final long index = hosts.leader(groupId).status().lastIndex();
-            await(
-                    "a short log",
-                    () -> countOf(send(groupId, Kind.ADD, 0)) > 0
-                            && IntStream.of(1, 2)
-                                    .allMatch(id -> purse(id, 2) != null
-                                            && hosts.host(id)
-                                                            .group(groupId)
-                                                            .status()
-                                                            .firstIndex()
-                                                    > index));
-        }
+        await("the groups", () -> hosts.host(1).groups().length + hosts.host(2).groups().length == 6);
+        shortenLog(0, 1, 2);
+        shortenLog(1, 1, 2);
 
         hosts.start(3);
 
@@ -186,6 +176,44 @@ class SplitTest {
         assertThat(hosts.leader(2).status().membership()).isEqualTo(joint);
         await("the learner", () -> purse(4, 2) != null && purse(4, 2).coins == 26);
         assertThat(hosts.host(4).groups()).containsExactly(0, 2);
+    }
+
+    @Thorough
+    @Test
+    void shouldElectNoLeaderAmongMembersThatHaveSkippedTheSplit() {
+        snapshotEntries = 4;
+        start(3, false);
+        await(hosts.leader(0).transferLeadership(1));
+        for (final int hostId : new int[] {2, 3}) {
+            await(hosts.leader(0)
+                    .changeMembership(
+                            MembershipChange.builder().addLearner(hostId).build()));
+        }
+        IntStream.of(2, 3).forEach(hosts::stop);
+        await(send(0, Kind.SPLIT, 1));
+        await(hosts.host(1).remove(1));
+        shortenLog(0, 1);
+        IntStream.of(2, 3).forEach(hosts::start);
+        await(
+                "empty replicas",
+                () -> hosts.host(2).groups().length + hosts.host(3).groups().length == 4);
+
+        final NodeStatus child = hosts.host(3).group(1).status();
+        final long untilMs = child.uptimeMs() + 2_000;
+        await("several election timeouts", () -> child.uptimeMs() > untilMs);
+
+        assertThat(List.of(child.lastIndex(), child.term())).containsOnly(0L);
+    }
+
+    /** Sends commands until these hosts have deleted all earlier entries. */
+    private void shortenLog(final int groupId, final int... hostIds) {
+        final long index = hosts.leader(groupId).status().lastIndex();
+        await(
+                "a short log",
+                () -> countOf(send(groupId, Kind.ADD, 0)) > 0
+                        && IntStream.of(hostIds)
+                                .allMatch(id ->
+                                        hosts.host(id).group(groupId).status().firstIndex() > index + 1));
     }
 
     private void start(final int hostCount, final boolean isOnDisk) {
