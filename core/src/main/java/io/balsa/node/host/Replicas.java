@@ -250,11 +250,14 @@ final class Replicas implements ReplicaTable {
                     replica.publish();
                     replica.parts().status().update(sync);
                     slot.hasWorked |= slot == sole;
-                    ticks.schedule(
-                            slot,
-                            slot == sole || slot.hasRequests()
-                                    ? 0
-                                    : replica.rest().restTicks(nowNs));
+                    final long restTicks = slot == sole || slot.hasRequests()
+                            ? 0
+                            : replica.rest().restTicks(nowNs);
+                    if (restTicks == 0 || replica.parts().raft().rest().isResting()) {
+                        ticks.schedule(slot, restTicks);
+                    } else {
+                        ticks.scheduleTimeout(slot, restTicks);
+                    }
                 }
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);

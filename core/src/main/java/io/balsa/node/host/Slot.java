@@ -37,6 +37,7 @@ final class Slot implements Schedule {
     boolean isAwake;
     boolean isQueued;
 
+    long earliestVisitTick;
     long alarmTick = TickList.NEVER;
 
     Slot(final ReadyList ready, final TickList ticks, final GroupEvents events) {

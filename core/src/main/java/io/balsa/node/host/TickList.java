@@ -47,12 +47,22 @@ final class TickList {
             return;
         }
         slot.isAwake = false;
+        slot.earliestVisitTick = 0;
         // An earlier alarm stays. It costs one needless visit, which is cheaper than a search in the heap.
         if (restTicks < slot.alarmTick - elapsedTicks - 1) {
             cancelAlarm(slot);
             slot.alarmTick = elapsedTicks + restTicks + 1;
             alarms.add(slot);
         }
+    }
+
+    /**
+     * Like {@link #schedule}, for a replica that waits for a timeout of its core. The core counts no missed ticks, so on an overloaded
+     * loop the visits by the clock would come too early, again and again.
+     */
+    void scheduleTimeout(final Slot slot, final long restTicks) {
+        schedule(slot, restTicks);
+        slot.earliestVisitTick = restTicks == NEVER ? 0 : tick + restTicks;
     }
 
     void remove(final Slot slot) {
@@ -78,12 +88,17 @@ final class TickList {
     /** Begins a tick of the host. The caller then visits each slot of {@link #nextDue}. */
     void beginTick(final long missedTicks) {
         elapsedTicks += 1 + missedTicks;
-        for (int left = MOST_ALARMS;
-                left > 0 && !alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks;
-                left--) {
+        int left = MOST_ALARMS;
+        while (left > 0 && !alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks) {
             final Slot slot = alarms.remove();
-            slot.alarmTick = NEVER;
-            wake(slot);
+            if (tick < slot.earliestVisitTick) {
+                slot.alarmTick = elapsedTicks + slot.earliestVisitTick - tick;
+                alarms.add(slot);
+            } else {
+                slot.alarmTick = NEVER;
+                wake(slot);
+                left--;
+            }
         }
         tick++;
         // The share falls only slowly. Otherwise the end of the queue would wait longer while the replicas before it

@@ -62,6 +62,17 @@ class TurnsTest {
     }
 
     @Test
+    void shouldCountMissedTicksForTimersButNotForTimeouts() {
+        final List<Slot> slots = slots(2);
+        ticks.schedule(slots.get(0), 2);
+        ticks.scheduleTimeout(slots.get(1), 2);
+
+        ticks.beginTick(100);
+        assertThat(tick()).containsExactly(slots.get(0));
+        assertThat(tick()).containsExactlyElementsOf(slots);
+    }
+
+    @Test
     void shouldVisitARestingReplicaAtItsEarliestAlarm() {
         final List<Slot> slots = slots(2);
         for (final long restTicks : new long[] {9, 2, 5}) {

@@ -187,9 +187,10 @@ public final class PeerRouter implements FrameHandler, Transport {
         }
         final int templateId = PeerMessage.templateId(buffer, offset);
         try {
-            return templateId != LinkDecoder.TEMPLATE_ID
-                            && templateId != AnnouncementDecoder.TEMPLATE_ID
-                            && tryHear(replica, from)
+            final boolean isLinked = templateId != LinkDecoder.TEMPLATE_ID
+                    && templateId != AnnouncementDecoder.TEMPLATE_ID
+                    && tryHear(replica, from);
+            return isLinked
                     ? replica.handler.onFrame(from, buffer, offset, length)
                     : onUnlinked(replica, from, buffer, offset, length);
         } catch (final RuntimeException | Error e) {
