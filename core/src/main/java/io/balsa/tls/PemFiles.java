@@ -13,6 +13,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -125,6 +127,8 @@ record PemFiles(Path certificate, Path key, Path authorities) {
 
     private Identity identity(final Content content) {
         final Certificate[] all = certificates("tls.certificate", certificate, content.certificate());
+        // A file can have an expired certificate and its renewal, with the same key.
+        Arrays.sort(all, Comparator.comparing(PemFiles::isOutOfDate));
         final List<Exception> failures = new ArrayList<>();
         for (final Certificate own : all) {
             try {
@@ -158,6 +162,15 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                     .ifPresent(chain::add);
         }
         return chain.toArray(Certificate[]::new);
+    }
+
+    private static boolean isOutOfDate(final Certificate certificate) {
+        try {
+            ((X509Certificate) certificate).checkValidity();
+            return false;
+        } catch (final GeneralSecurityException e) {
+            return true;
+        }
     }
 
     private static boolean hasIssued(final X509Certificate issuer, final X509Certificate issued) {

@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A private key from a PEM file, in the form of PKCS #8, PKCS #1 (RSA) or SEC 1 (elliptic curves).
- *
- * @param isBare whether the bytes lack the wrapper of PKCS #8, which is the only form that the JDK reads
+ * The content decides the form, because programs in Go write and accept labels that name another form.
  */
-record PemKey(byte[] bytes, boolean isBare) {
+record PemKey(byte[] bytes) {
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {0x02, 1, 0};
@@ -28,10 +27,10 @@ record PemKey(byte[] bytes, boolean isBare) {
 
     /** Returns the unencrypted key in a file, or null if there is none. */
     static @Nullable PemKey find(final byte[] file) {
-        for (final String kind : List.of("", "RSA ", "EC ")) {
+        for (final String kind : List.of("", "RSA ", "EC ", "ECDSA ", "ED25519 ")) {
             final List<byte[]> parts = PemText.parts(file, kind + "PRIVATE KEY");
             if (!parts.isEmpty()) {
-                return new PemKey(parts.get(0), !kind.isEmpty());
+                return new PemKey(parts.get(0));
             }
         }
         return null;
@@ -43,6 +42,8 @@ record PemKey(byte[] bytes, boolean isBare) {
      * @throws GeneralSecurityException if it does not; this can happen while an operator replaces the files
      */
     PrivateKey matching(final PublicKey publicKey) throws GeneralSecurityException {
+        // The JDK reads only PKCS #8. Only that form has a sequence after its version.
+        final boolean isBare = bytes[contentOffset(bytes) + VERSION_0.length] != SEQUENCE;
         final byte[] wrapped =
                 isBare ? element(SEQUENCE, VERSION_0, algorithmOf(publicKey), element(OCTET_STRING, bytes)) : bytes;
         final PrivateKey key =
@@ -68,8 +69,12 @@ record PemKey(byte[] bytes, boolean isBare) {
     /** Returns the first element of the encoded key. It names the algorithm and the curve, in less than 128 bytes. */
     private static byte[] algorithmOf(final PublicKey key) {
         final byte[] encoded = key.getEncoded();
-        final int start = 2 + Math.max(0, Byte.toUnsignedInt(encoded[1]) - LONG_FORM);
+        final int start = contentOffset(encoded);
         return Arrays.copyOfRange(encoded, start, start + 2 + encoded[start + 1]);
+    }
+
+    private static int contentOffset(final byte[] element) {
+        return 2 + Math.max(0, Byte.toUnsignedInt(element[1]) - LONG_FORM);
     }
 
     /** Encodes an element of DER: tag, length, content. */

@@ -9,6 +9,7 @@ import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,27 @@ final class PemFilesTest {
                 .isEqualTo("own");
     }
 
+    /** Programs in Go ignore the label, so such files work with etcd. */
+    @Test
+    void shouldReadAKeyWhoseLabelNamesAnotherForm() throws Exception {
+        for (final String key : List.of(openssl("pkey -in middle.key"), openssl("pkey -in middle.key -traditional"))) {
+            for (final String label : List.of("PRIVATE", "EC PRIVATE", "ECDSA PRIVATE")) {
+                Files.writeString(folder.resolve("any.key"), key.replaceAll("(EC )?PRIVATE", label));
+
+                assertThat(presented("any", "middle")).isEqualTo("middle");
+            }
+        }
+    }
+
+    @Test
+    void shouldPreferARenewedCertificateWithTheSameKey() throws Exception {
+        issue("own", CURVE + "P-256 -CA middle.pem -CAkey middle.key");
+        issueExpired("own", "middle");
+        issueExpired("middle", "root");
+
+        assertThat(presented("own", "old-own", "old-middle", "own", "middle")).isEqualTo("own");
+    }
+
     /** Returns the name that the other side sees if it trusts only the root. */
     private String presented(final String key, final String... certificates) throws IOException {
         final StringBuilder text = new StringBuilder();
@@ -72,6 +94,11 @@ final class PemFilesTest {
 
     private void issue(final String name, final String options) throws Exception {
         openssl("req -x509 -nodes -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem -newkey %2$s".formatted(name, options));
+    }
+
+    private void issueExpired(final String name, final String issuer) throws Exception {
+        openssl("req -new -subj /CN=%1$s -key %1$s.key -out request".formatted(name));
+        openssl("x509 -req -in request -days 0 -CA %2$s.pem -CAkey %2$s.key -out old-%1$s.pem".formatted(name, issuer));
     }
 
     private String openssl(final String arguments) throws Exception {
