@@ -21,8 +21,9 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** Reads the flags of an etcd member from the places where operators keep them. The results have names without leading dashes. */
 final class EtcdFlags {
     private static final String PREFIX = "ETCD_";
-    private static final Pattern VARIABLE =
-            Pattern.compile("(?:export\\s+)?(\\w+)=(?:\"([^\"]*)\"|'([^']*)'|(\\S*))(?:\\s+#.*)?");
+    /** A line for a shell or for systemd. They disagree about a second assignment in the line, so it does not match. */
+    private static final Pattern VARIABLE = Pattern.compile(
+            "(?:export\\s+)?(\\w+)\\s*=(?:\\s*\"([^\"]*)\"|\\s*'([^']*)'|(?![^#]*\\sETCD_\\w+=)([^\"']*?))(?:\\s+#.*)?");
 
     private EtcdFlags() {}
 
@@ -59,7 +60,9 @@ final class EtcdFlags {
     /** Reads etcd's YAML file, a file with variables, or the manifest of a pod. */
     static Map<String, String> ofFile(final Path file) {
         try {
-            final List<String> lines = SettingsFile.lines(file);
+            final List<String> lines = SettingsFile.lines(file).stream()
+                    .filter(line -> !line.startsWith(";"))
+                    .toList();
             if (lines.isEmpty() || VARIABLE.matcher(lines.get(0)).lookingAt()) {
                 return ofLines(file, lines);
             }
@@ -81,7 +84,10 @@ final class EtcdFlags {
             if (!parts.matches()) {
                 throw unreadable(file, "not NAME=VALUE: " + line, null);
             }
-            variables.put(parts.group(1), parts.group(parts.group(2) != null ? 2 : parts.group(3) != null ? 3 : 4));
+            variables.put(
+                    parts.group(1),
+                    parts.group(parts.group(2) != null ? 2 : parts.group(3) != null ? 3 : 4)
+                            .strip());
         }
         final Map<String, String> flags = ofVariables(variables);
         // Debian's service passes this variable as flags.

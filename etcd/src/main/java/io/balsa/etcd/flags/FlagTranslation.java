@@ -23,7 +23,7 @@ final class FlagTranslation {
     private static final Pattern NEEDLESS = Pattern.compile(
             "(experimental-)?(backend-.*|compaction-.*|enable-lease-checkpoint.*|.*defrag.*"
                     + "|initial-corrupt-check|corrupt-check-time|compact-hash-check-.*|txn-mode-.*|initial-election-tick-advance"
-                    + "|pre-vote|strict-reconfig-check|enable-grpc-gateway|metrics|max-(wals|snapshots)|v2-deprecation"
+                    + "|pre-vote|strict-reconfig-check|metrics|max-(wals|snapshots)|v2-deprecation"
                     + "|discovery-fallback|proxy-.*|unsupported-arch|self-signed-cert-validity|peer-client-cert-auth|snapshot-count)");
 
     /** Advice by the pattern of a flag. */
@@ -151,13 +151,21 @@ final class FlagTranslation {
             warn(
                     "not translated: --advertise-client-urls; list the addresses of all members: etcd.addresses=1=HOST:PORT,2=HOST:PORT");
         }
+        if (flags.containsKey("enable-grpc-gateway") && !isOn("enable-grpc-gateway")) {
+            warn("not translated: --enable-grpc-gateway=false; etcd.port always serves gRPC and JSON");
+        }
         copy("listen-metrics-urls", "etcd.metrics.urls");
         if (main.isTls) {
             require("cert-file", "etcd.tls.certificate");
             require("key-file", "etcd.tls.key");
             // etcd requires client certificates with either flag.
-            if (isOn("client-cert-auth") || flags.containsKey("trusted-ca-file")) {
+            final boolean namesUsers = isOn("client-cert-auth");
+            if (namesUsers || flags.containsKey("trusted-ca-file")) {
                 require("trusted-ca-file", "etcd.tls.authorities");
+                if (!namesUsers) {
+                    warn(
+                            "unlike in etcd without --client-cert-auth, a client certificate names its user, who needs no password");
+                }
             }
         }
         return main.isTls;

@@ -65,7 +65,11 @@ public final class TranslateCommand implements Runnable {
         final Map<String, String> overrides = EtcdFlags.ofArguments(words.subList(hasFile ? 1 : 0, words.size()));
         Map<String, String> flags =
                 hasFile ? EtcdFlags.ofFile(PathText.parse(words.get(0))) : EtcdFlags.ofVariables(variables);
-        flags.putAll(overrides);
+        if (overrides.containsKey("config-file")) {
+            // This is the command line of etcd, not a correction.
+            flags.putAll(overrides);
+            overrides.clear();
+        }
         final String configFile = flags.get("config-file");
         if (configFile != null && !configFile.isEmpty()) {
             if (flags.size() > 1) {
@@ -78,6 +82,7 @@ public final class TranslateCommand implements Runnable {
             throw new IllegalArgumentException(
                     "nothing to translate; name a file, set ETCD_* variables, or write etcd's flags after --");
         }
+        flags.putAll(overrides);
         final FlagTranslation translation = new FlagTranslation(flags, clusterId, portOffset);
         translation.lines().forEach(spec.commandLine().getOut()::println);
         translation.warnings().forEach(warning -> spec.commandLine().getErr().println("translate: " + warning));

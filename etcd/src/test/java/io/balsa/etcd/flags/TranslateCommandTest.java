@@ -73,7 +73,12 @@ final class TranslateCommandTest {
         assertThat(translate(Map.of(), file(yaml), "--", "--name", "a"))
                 .containsEntry("node.id", "1")
                 .containsEntry("cluster.id", expected.get("cluster.id"));
+        assertThat(translate(Map.of("ETCD_CONFIG_FILE", file(yaml)), "--", "--name", "a"))
+                .containsEntry("node.id", "1");
         for (final String text : List.of(
+                variables.entrySet().stream()
+                        .map(each -> "; as systemd reads it\n" + each.getKey() + " = " + each.getValue() + "\n")
+                        .collect(Collectors.joining()),
                 yaml,
                 "spec:\n containers:\n - name: etcd\n   command:\n   - etcd\n   - " + String.join("\n   - ", FLAGS),
                 variables.entrySet().stream()
@@ -110,6 +115,17 @@ final class TranslateCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "--listen-client-urls=https://a:1 --trusted-ca-file=ca, names its user",
+        "--enable-grpc-gateway=false, serves gRPC and JSON"
+    })
+    void shouldWarnWhereTheNodeAllowsMoreThanEtcd(final String flags, final String warning) throws IOException {
+        translate(Map.of(), ("-- " + flags).split(" ", -1));
+
+        assertThat(errors.toString()).contains(warning);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"--listen-client-urls=https://a:1", "--initial-advertise-peer-urls=https://a:1"})
     void shouldNotLetTheNodeStartWithLessProtection(final String flag) throws IOException {
         assertThat(translate(Map.of(), "--", flag)).containsEntry("tls.mode", "REQUIRED");
@@ -125,6 +141,7 @@ final class TranslateCommandTest {
                 "auto-compaction-retention: 1d",
                 "ETCD_NAME=$HOST",
                 "ETCD_NAME=a\nb",
+                "ETCD_NAME=a ETCD_DATA_DIR=b",
                 "a: [",
                 "text",
                 "spec: {}",
