@@ -4,13 +4,13 @@ import io.balsa.client.ReadMode;
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.bolt.ScratchFile;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
-import io.balsa.etcd.call.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -98,7 +98,8 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     private CompletableFuture<?> check(final boolean isNewest) {
         final NodeStatus status = node.status();
-        if (!isNewest && status.appliedIndex() < Math.min(startIndex, status.lastIndex())) {
+        // A node that has applied nothing is new, or has lost its data.
+        if (!isNewest && status.appliedIndex() < Math.max(1, Math.min(startIndex, status.lastIndex()))) {
             throw Status.FAILED_PRECONDITION
                     .withDescription(
                             "balsa: this node has not applied its log since its start, so a snapshot would lack writes: appliedIndex="

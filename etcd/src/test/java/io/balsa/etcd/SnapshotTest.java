@@ -32,6 +32,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,19 @@ final class SnapshotTest {
         try (GatewayNode node = nodes.get(0).restart(new Properties());
                 ApiClient client = new ApiClient(node.port())) {
             assertThatThrownBy(() -> client.snapshot().next()).hasMessageContaining("backup recover");
+        }
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldNotExportTheEmptyStoreOfANodeThatHasLostItsData() {
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
+        nodes.forEach(GatewayNode::close);
+        IoUtil.delete(folder.resolve("node-1").toFile(), false);
+
+        try (GatewayNode node = nodes.get(0).restart(new Properties());
+                ApiClient client = new ApiClient(node.port())) {
+            assertThatThrownBy(() -> client.snapshot().next()).hasMessageContaining("ask another node");
         }
     }
 
