@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads the files and passwords of etcd. This interface is internal. The module {@code balsa-etcd} implements it, so that this module needs
+ * Reads the files of etcd. This interface is internal. The module {@code balsa-etcd} implements it, so that this module needs
  * neither protobuf nor bcrypt.
  *
  * <p>Threading: any thread that may block.
@@ -20,7 +20,7 @@ public interface EtcdFormats {
     }
 
     /**
-     * Fills an empty store from a snapshot of etcd, or from the database file of a member. The result depends only on the file.
+     * Fills an empty store from a snapshot of etcd, or from the database file of a member. Users get random secrets.
      *
      * @param commands applies a command to the store
      * @param progress called after each read, with the number of bytes
@@ -28,7 +28,4 @@ public interface EtcdFormats {
      * @throws IOException if the file is damaged, or the store cannot take its content; the message says what to do
      */
     boolean read(Path file, KvStateMachine store, Consumer<byte[]> commands, LongConsumer progress) throws IOException;
-
-    /** Returns the key of a password that was imported from etcd. */
-    byte[] passwordKey(String password, byte[] salt, int cost);
 }

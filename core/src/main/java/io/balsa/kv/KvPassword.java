@@ -11,7 +11,7 @@ import java.security.SecureRandom;
  *
  * <p>Ownership: the arrays must not change.
  *
- * @param salt 16 random bytes, different for each user. The hash of the password in the form of etcd may follow them
+ * @param salt 16 random bytes, different for each user. Data of a gateway may follow them
  * @param iterations number of iterations to derive the key; for a password that was imported from etcd, the negated cost of bcrypt
  * @param verifier hash of the key
  */

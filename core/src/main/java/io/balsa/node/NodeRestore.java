@@ -7,6 +7,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -54,6 +55,24 @@ public final class NodeRestore {
             final int nodeId,
             final List<Integer> memberIds,
             final LongConsumer progress) {
+        return restore(disk, backup, dataDirectory, clusterId, nodeId, memberIds, 0, progress);
+    }
+
+    /**
+     * Creates the data directory of a node that works only with nodes of the same origin.
+     *
+     * @param origin number of the log's origin; 0 lets the first leader choose it
+     * @hidden only the command line uses it
+     */
+    public static SnapshotFile restore(
+            final Disk disk,
+            final Path backup,
+            final Path dataDirectory,
+            final long clusterId,
+            final int nodeId,
+            final List<Integer> memberIds,
+            final long origin,
+            final LongConsumer progress) {
         requireNewCluster(SnapshotCopy.describe(disk, backup), clusterId);
         if (!memberIds.contains(nodeId)) {
             throw new IllegalArgumentException("not a member: nodeId=" + nodeId + ", members=" + memberIds);
@@ -68,7 +87,11 @@ public final class NodeRestore {
                 disk, dataDirectory, clusterId, nodeId, identity.incarnation(), LogConfig.defaults(), members)) {
             directory.state().store(adopted.head().term(), 0);
             directory.state().force();
-            directory.state().writeOrigin(OriginMark.restoredAt(adopted.head().index()));
+            final Origin given =
+                    new Origin(origin, adopted.head().index(), adopted.head().term());
+            directory
+                    .state()
+                    .writeOrigin(given.isKnown() ? new OriginMark(given, false) : OriginMark.restoredAt(given.index()));
             try (SegmentedLog log = directory.openLog()) {
                 log.reset(adopted.head().index(), adopted.head().term());
             }

@@ -70,6 +70,7 @@ public final class KvHarness implements AutoCloseable {
     }
 
     private static final class Command implements CommittedCommand {
+        private String user = "";
         private int version;
         private long index;
         private long term;
@@ -86,6 +87,11 @@ public final class KvHarness implements AutoCloseable {
         @Override
         public long term() {
             return term;
+        }
+
+        @Override
+        public String user() {
+            return user;
         }
 
         @Override
@@ -160,6 +166,11 @@ public final class KvHarness implements AutoCloseable {
         final byte[] bytes = new byte[response.length];
         response.buffer.getBytes(0, bytes);
         return bytes;
+    }
+
+    /** Sets the user in the certificate of the client that sends the next commands. */
+    void certify(final String user) {
+        command.user = user;
     }
 
     /** Activates a command version. The initial version is 0. */

@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvChanges;
@@ -10,6 +11,7 @@ import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.kv.protocol.KvText;
 import io.balsa.testing.Seeds;
 import java.util.Arrays;
@@ -49,6 +51,37 @@ final class KvSecrecyTest {
                 compare(new Store(first), new Store(second));
             }
         });
+    }
+
+    /** A backup reveals gateway tokens, and the keys of imported passwords. */
+    @Test
+    void shouldRejectTheProofsOfAGatewayFromTheCertificateOfAClient() {
+        final byte[] key = new byte[KvPasswordKeys.KEY_LENGTH];
+        final KvRights.User imported = new KvRights.User(new KvPassword(SALT, -4, KvPasswordKeys.hash(key)), List.of());
+        final byte[] login = new byte[KvLogins.TOKEN_LENGTH + key.length + 1];
+        login[login.length - 1] = 'i';
+        try (KvHarness store = new KvHarness()) {
+            store.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+            store.apply(KvLogins.request(KvRequestLayout.SET_SECRET, KvLogins.newToken()));
+            store.apply(KvLogins.request(
+                    KvRequestLayout.CHANGE_RIGHTS, KvRightsCodec.encode(RIGHTS.withUser("i", imported))));
+            final byte[] token = store.machine.parts().access.callers().rootToken();
+
+            for (final byte[] command : List.of(
+                    KvLogins.request(KvRequestLayout.LOGIN, login),
+                    KvLogins.asUser(token, KvLogins.request(KvRequestLayout.SET_STRICT, new byte[0])))) {
+                for (final String certified : List.of("", "ann", "unknown")) {
+                    store.certify(certified);
+                    store.apply(command);
+                    assertThat(KvResponseLayout.status(store.response.buffer, 0) == KvStatus.OK.code())
+                            .as(certified)
+                            .isEqualTo(certified.isEmpty());
+                }
+            }
+            store.machine.checkAdministrator("", token);
+            assertThatThrownBy(() -> store.machine.checkAdministrator("ann", token))
+                    .hasMessageContaining("log in");
+        }
     }
 
     private void compare(final Store first, final Store second) {

@@ -269,17 +269,19 @@ final class AuthService {
     }
 
     private AuthenticateResponse authenticate(final AuthenticateRequest request) {
-        if (!newestCallers().join().isEnabled()) {
+        final KvCallers callers = newestCallers().join();
+        if (!callers.isEnabled()) {
             throw EtcdError.AUTH_NOT_ENABLED.exception();
         }
         if (request.name().isEmpty()) {
             throw EtcdError.AUTH_FAILED.exception();
         }
-        final byte[] token = KvLogins.token(
+        final byte[] token = KvLogins.tokenForKey(
                 command -> access.command(command).join(),
                 query -> access.query(query, ReadMode.LINEARIZABLE).join(),
                 request.name(),
-                request.password());
+                (salt, iterations) ->
+                        Passwords.key(request.password(), salt, iterations, callers.passwordOf(request.name())));
         return new AuthenticateResponse(header(), HexFormat.of().formatHex(token));
     }
 

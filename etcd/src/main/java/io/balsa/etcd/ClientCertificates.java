@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvText;
 import io.balsa.tls.CertificateUser;
 import io.balsa.tls.TlsFailure;
@@ -51,7 +52,8 @@ final class ClientCertificates {
     /** Returns the token that the client has sent, or else the token for the user of its certificate. Returns null if there is neither. */
     static @Nullable String token(final Channel channel, final @Nullable CharSequence sent) {
         if (sent != null) {
-            return sent.toString();
+            // An empty text is the token of no user.
+            return KvLogins.isOfGateway(Tokens.parse(sent.toString())) ? "" : sent.toString();
         }
         final byte[] token = channel.hasAttr(TOKEN) ? channel.attr(TOKEN).get().get() : null;
         return token == null ? null : HexFormat.of().formatHex(token);

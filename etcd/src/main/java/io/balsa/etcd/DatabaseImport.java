@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,18 +52,13 @@ public final class DatabaseImport implements EtcdFormats {
     public DatabaseImport() {}
 
     @Override
-    public byte[] passwordKey(final String password, final byte[] salt, final int cost) {
-        return Passwords.key(password, salt, cost);
-    }
-
-    @Override
     public boolean read(
             final Path path, final KvStateMachine store, final Consumer<byte[]> commands, final LongConsumer progress)
             throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             final FileTime changed = Files.getLastModifiedTime(path);
             final BoltReader file = new BoltReader(channel);
-            final byte[] secret = verify(file, channel.size(), progress);
+            verify(file, channel.size(), progress);
             final StoreImport changes = new StoreImport(store.parts().store, compactedRevision(file));
             readAll(file, "key", (key, value) -> {
                 addChange(changes, key, value);
@@ -72,7 +66,7 @@ public final class DatabaseImport implements EtcdFormats {
             });
             changes.finish();
             readAll(file, "lease", (key, value) -> commands.accept(grant(key, value)));
-            setRights(DatabaseRights.read(file), secret, commands);
+            setRights(DatabaseRights.read(file), commands);
             if (!changed.equals(Files.getLastModifiedTime(path))) {
                 throw new IOException("the file has changed meanwhile; stop etcd, or use etcdctl snapshot save");
             }
@@ -87,11 +81,9 @@ public final class DatabaseImport implements EtcdFormats {
         }
     }
 
-    /** Checks the hash, if the file has one. Returns the secret for the gateway tokens. */
-    private static byte[] verify(final BoltReader file, final long size, final LongConsumer progress)
-            throws IOException {
+    /** Checks the hash, if the file has one. */
+    private static void verify(final BoltReader file, final long size, final LongConsumer progress) throws IOException {
         final MessageDigest hash = DatabaseExport.newHash();
-
         final int hashLength = (int) (size % file.pageLength());
         final long length = size - hashLength;
         if (hashLength != 0 && hashLength != hash.getDigestLength()) {
@@ -101,31 +93,13 @@ public final class DatabaseImport implements EtcdFormats {
             final byte[] piece = file.read(offset, (int) Math.min(PIECE_LENGTH, length - offset))
                     .array();
             hash.update(piece);
-
             progress.accept(piece.length);
         }
-        final byte[] secret = secretOf(hash);
         final String expected =
                 HexFormat.of().formatHex(file.read(length, hashLength).array());
         final String found = HexFormat.of().formatHex(hash.digest());
         if (hashLength > 0 && !found.equals(expected)) {
             throw new IllegalArgumentException("wrong checksum: expected=" + expected + ", found=" + found);
-        }
-        return secret;
-    }
-
-    /**
-     * Derives the secret from the file, because nodes that import it separately must get the same state. The secret cannot be computed from
-     * the hash of the file, which operators may publish.
-     */
-    private static byte[] secretOf(final MessageDigest unfinished) {
-        try {
-            return Arrays.copyOf(
-                    ((MessageDigest) unfinished.clone()).digest("gateway tokens".getBytes(UTF_8)),
-                    KvLogins.TOKEN_LENGTH);
-        } catch (final CloneNotSupportedException e) {
-            throw new IllegalStateException(
-                    "this JVM cannot copy a SHA-256 digest; use the security providers of the JDK", e);
         }
     }
 
@@ -191,10 +165,10 @@ public final class DatabaseImport implements EtcdFormats {
     }
 
     /** Must be the last step, because enabled rights reject further commands. */
-    private static void setRights(final KvRights rights, final byte[] secret, final Consumer<byte[]> commands) {
+    private static void setRights(final KvRights rights, final Consumer<byte[]> commands) {
         if (rights.isEnabled()) {
             commands.accept(KvLogins.request(KvRequestLayout.SET_STRICT, 1, new byte[0]));
-            commands.accept(KvLogins.request(KvRequestLayout.SET_SECRET, secret));
+            commands.accept(KvLogins.request(KvRequestLayout.SET_SECRET, KvLogins.newToken()));
         }
         if (!rights.equals(KvRights.NONE)) {
             commands.accept(KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, KvRightsCodec.encode(rights)));

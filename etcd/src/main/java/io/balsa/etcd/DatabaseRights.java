@@ -81,7 +81,7 @@ final class DatabaseRights {
         return name;
     }
 
-    /** Writes the rights, unless they were never changed. They are not enabled in the file if etcd would then have no administrator. */
+    /** Writes the rights, unless they were never changed. */
     static void write(final KvUsers.Version version, final BoltFile file) throws IOException {
         if (version.number() == 0) {
             return;
@@ -100,10 +100,8 @@ final class DatabaseRights {
                 file.bucket(ROLES),
                 rights.roles(),
                 (name, permissions) -> BinaryWriter.toBytes(ROLE, new StoredRole(name, messages(permissions))));
-        final boolean isEnabled = rights.isEnabled()
-                && rights.users().keySet().stream().anyMatch(name -> rights.isRoot(name) && !lost.contains(name));
         final BoltBucket status = file.bucket(STATUS);
-        status.add(ENABLED.getBytes(UTF_8), new byte[] {(byte) (isEnabled ? 1 : 0)});
+        status.add(ENABLED.getBytes(UTF_8), new byte[] {(byte) (rights.isEnabled() ? 1 : 0)});
         status.add(
                 "authRevision".getBytes(UTF_8),
                 ByteBuffer.allocate(Long.BYTES).putLong(version.number() + 1).array());
@@ -112,7 +110,6 @@ final class DatabaseRights {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "a snapshot for etcd lacks some passwords: users=" + KvText.name(lost.toString())
-                            + ", usersEnabledInSnapshot=" + isEnabled
                             + "; set them again with etcdctl user passwd, and save a new snapshot");
         }
     }

@@ -370,8 +370,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             final HttpHeaders headers = request.headers();
             knowsChunks = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
             this.method = method;
-            token = ClientCertificates.token(
-                    channel, headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION)));
+            final String sent = headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION));
+            // A browser presents its certificate also for the pages of other sites.
+            token = sent == null && WebSocketRequests.isForeign(request)
+                    ? null
+                    : ClientCertificates.token(channel, sent);
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
             listener = open(method.handler());

@@ -9,7 +9,7 @@ import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
-import java.nio.ByteBuffer;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Lets passwords move between etcd and the store. etcd keeps a bcrypt hash of each password. The store keeps the text of that hash after the
  * salt of a {@link KvPassword}, where earlier releases ignore and preserve it.
  *
- * <p>Only the hash of an imported password is known, so that hash is also the key that a client sends.
+ * <p>Only the hash of an imported password is known, and each file of etcd contains it. So the key of such a password also depends on random
+ * bytes, the <em>pepper</em>, which follow the hash. A client that logs in does not get the pepper, so only a gateway can derive the key.
  *
  * <p>Threading: any thread that may block.
  */
@@ -28,6 +29,7 @@ final class Passwords {
     /** bcrypt ignores further bytes. */
     private static final int MAX_LENGTH = 72;
 
+    private static final int PEPPER_LENGTH = KvLogins.TOKEN_LENGTH;
     private static final BCrypt.Version VERSION = BCrypt.Version.VERSION_2A;
     private static final BCrypt.Hasher HASHER = BCrypt.with(VERSION, LongPasswordStrategies.none());
 
@@ -40,7 +42,9 @@ final class Passwords {
         }
         try {
             final BCrypt.HashData parts = VERSION.parser.parse(hash);
-            return withHash(new KvPassword(parts.rawSalt, -parts.cost, KvPasswordKeys.hash(key(parts))), hash);
+            final byte[] pepper = KvLogins.newToken();
+            return new KvPassword(
+                    joined(parts.rawSalt, hash, pepper), -parts.cost, KvPasswordKeys.hash(key(parts, pepper)));
         } catch (final IllegalBCryptFormatException | RuntimeException e) {
             throw new IllegalArgumentException("a password is not a bcrypt hash", e);
         }
@@ -50,21 +54,37 @@ final class Passwords {
     static byte[] exported(final @Nullable KvPassword password) {
         return password == null || password.salt().length <= KvPasswordKeys.SALT_LENGTH
                 ? new byte[0]
-                : Arrays.copyOfRange(password.salt(), KvPasswordKeys.SALT_LENGTH, password.salt().length);
+                : Arrays.copyOfRange(password.salt(), KvPasswordKeys.SALT_LENGTH, pepperOffset(password));
     }
 
     /** Like {@link KvLogins#password}, but the result can be {@link #exported}. */
     static KvPassword of(final KvRights rights, final String user, final String text) {
         final KvPassword password = KvLogins.password(rights, user, text);
-        return exported(password).length > 0 ? password : withHash(password, HASHER.hash(COST, bytes(text)));
+        return exported(password).length > 0
+                ? password
+                : new KvPassword(
+                        joined(password.salt(), HASHER.hash(COST, bytes(text))),
+                        password.iterations(),
+                        password.verifier());
     }
 
-    static byte[] key(final String text, final byte[] salt, final int cost) {
-        return key(HASHER.hashRaw(cost, salt, bytes(text)));
+    /** Derives the key for a login. {@code stored} is null for an unknown user, whose login must take as long as any other. */
+    static byte[] key(final String text, final byte[] salt, final int iterations, final @Nullable KvPassword stored) {
+        if (iterations >= 0) {
+            return KvPasswordKeys.key(text, salt, iterations);
+        }
+        final byte[] pepper = stored == null
+                ? new byte[0]
+                : Arrays.copyOfRange(stored.salt(), pepperOffset(stored), stored.salt().length);
+        return key(HASHER.hashRaw(-iterations, salt, bytes(text)), pepper);
     }
 
-    private static byte[] key(final BCrypt.HashData parts) {
-        return KvPasswordKeys.hash(parts.rawHash);
+    private static byte[] key(final BCrypt.HashData parts, final byte[] pepper) {
+        return KvPasswordKeys.hash(joined(pepper, parts.rawHash));
+    }
+
+    private static int pepperOffset(final KvPassword password) {
+        return password.salt().length - (password.iterations() < 0 ? PEPPER_LENGTH : 0);
     }
 
     private static byte[] bytes(final String text) {
@@ -72,13 +92,9 @@ final class Passwords {
         return Arrays.copyOf(all, Math.min(all.length, MAX_LENGTH));
     }
 
-    private static KvPassword withHash(final KvPassword password, final byte[] hash) {
-        return new KvPassword(
-                ByteBuffer.allocate(password.salt().length + hash.length)
-                        .put(password.salt())
-                        .put(hash)
-                        .array(),
-                password.iterations(),
-                password.verifier());
+    private static byte[] joined(final byte[]... parts) {
+        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+        Arrays.stream(parts).forEach(all::writeBytes);
+        return all.toByteArray();
     }
 }

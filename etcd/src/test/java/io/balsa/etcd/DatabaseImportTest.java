@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.google.protobuf.ByteString;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.disk.FileDisk;
 import io.balsa.etcd.ApiClient.Call;
 import io.balsa.etcd.bolt.BoltFile;
 import io.balsa.etcd.bolt.ScratchFile;
@@ -19,6 +21,8 @@ import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvUserSession;
 import io.balsa.kv.tools.data.BackupProgram;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.format.LogConfig;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
@@ -121,8 +125,12 @@ final class DatabaseImportTest {
                 BalsaClient own = BalsaClient.open(ClientConfig.of(node.node()))) {
             etcdctl(node.port(), "put shop1 tea" + ann, "--user root:pw user add bob:new");
             assertThatThrownBy(() -> etcdctl(node.port(), "get safe" + ann)).hasMessageContaining("permission denied");
-            assertThatThrownBy(() -> KvLogins.token(own::command, own::query, "root", "pw2"))
-                    .isInstanceOf(KvException.class);
+            assertThatThrownBy(() -> KvLogins.token(own::command, own::query, "root", "pw"))
+                    .isInstanceOf(KvException.class)
+                    .hasMessageContaining("etcdctl user passwd");
+            final String token = login(node, "root", "pw").replaceAll(".*\"token\":\"(\\w+).*", "$1");
+            assertThat(node.post("auth/user/changepw", "{'name':'root','password':'pw'}", token))
+                    .startsWith("200");
             final KvUserSession root = new KvUserSession(own::command, own::query, "root", "pw");
             new KvUsers(root.commands(), root.reader(own::query)).putUser("joe", "own", "shop");
             etcdctl(
@@ -173,22 +181,49 @@ final class DatabaseImportTest {
     }
 
     @Test
-    void shouldGiveEachImportOfAFileTheSameSecret() throws Exception {
+    void shouldGiveEachImportItsOwnSecretAndOrigin() throws Exception {
         final Path file = exportWithRoot(null);
+        final Path to = folder.resolve("twice");
 
+        assertThat(restore(file, to)).isZero();
+        try (DataDirectory data = DataDirectory.open(
+                new FileDisk(), to.resolve("node-1/data"), 1, 1, 1, LogConfig.defaults(), new int[] {1})) {
+            assertThat(data.state().readOrigin().origin().isKnown()).isTrue();
+        }
         try (GatewayNode one = start(file);
                 GatewayNode other = start(file)) {
             assertThat(one.store().callers().rootToken())
                     .isNotNull()
-                    .isEqualTo(other.store().callers().rootToken());
+                    .isNotEqualTo(other.store().callers().rootToken());
         }
     }
 
     @Test
-    void shouldNotLockTheAdministratorOutOfAnExport() throws Exception {
+    void shouldLogInWithAnImportedPasswordButNotWithItsHash() throws Exception {
+        final byte[] hash = BCrypt.withDefaults().hash(4, "pw".toCharArray());
+
+        assertThat(Passwords.imported(hash).verifier())
+                .as("a key that only the hash determines")
+                .isNotEqualTo(Passwords.imported(hash).verifier());
+        assertThat(Passwords.exported(Passwords.imported(hash))).isEqualTo(hash);
+        try (GatewayNode node = start(exportWithRoot(Passwords.imported(hash)))) {
+            assertThat(login(node, "root", "pw")).contains("token");
+            assertThat(login(node, "root", "pw2"))
+                    .contains("authentication failed")
+                    .isEqualTo(login(node, "root", new String(hash, UTF_8)))
+                    .isEqualTo(login(node, "root", ""))
+                    .isEqualTo(login(node, "unknown", "pw"));
+        }
+    }
+
+    private static String login(final GatewayNode node, final String user, final String password) {
+        return node.post("auth/authenticate", "{'name':'" + user + "','password':'" + password + "'}");
+    }
+
+    @Test
+    void shouldKeepUsersEnabledInAnExportThatLacksThePasswordOfRoot() throws Exception {
         try (GatewayNode node = start(exportWithRoot(new KvPassword(new byte[16], 1, new byte[32])))) {
-            assertThat(node.store().callers().version()).isOne();
-            assertThat(node.store().callers().isEnabled()).isFalse();
+            assertThat(node.store().callers().isEnabled()).isTrue();
         }
     }
 

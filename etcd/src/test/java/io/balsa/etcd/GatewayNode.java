@@ -106,11 +106,17 @@ final class GatewayNode implements AutoCloseable {
         return http(port(), "/v3/" + path, "POST", json.replace('\'', '"'));
     }
 
+    String post(final String path, final String json, final String token) {
+        return http(port(), "/v3/" + path, "POST", json.replace('\'', '"'), "Authorization: " + token + "\r\n");
+    }
+
     /** Returns the status and the body, or {@code "closed"}. */
-    static String http(final int port, final String path, final String method, final String body) {
+    static String http(
+            final int port, final String path, final String method, final String body, final String... headers) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream()
-                    .write((method + " " + path + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                    .write((method + " " + path + " HTTP/1.0\r\n" + String.join("", headers) + "Content-Length: "
+                                    + body.length() + "\r\n\r\n" + body)
                             .getBytes(UTF_8));
             final String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
             return response.isEmpty() ? "closed" : response.replaceFirst("(?s)\\S+ (\\d+ ).*?\r\n\r\n", "$1");

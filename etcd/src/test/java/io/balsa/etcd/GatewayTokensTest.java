@@ -9,7 +9,9 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,21 @@ import org.junit.jupiter.api.io.TempDir;
 final class GatewayTokensTest {
     @TempDir
     private Path folder;
+
+    @Test
+    void shouldRejectAGatewayTokenThatAClientSends() throws Exception {
+        try (GuardedCluster cluster = new GuardedCluster(folder, 1, Duration.ZERO)) {
+            final KvUsers root = cluster.users(cluster.login("root"));
+            root.enable();
+            root.read();
+            final GatewayNode node = cluster.nodes.get(0);
+            final String token = HexFormat.of().formatHex(node.store().callers().rootToken());
+
+            for (final String sent : List.of(token, "Bearer " + token.toUpperCase(Locale.ROOT))) {
+                assertThat(node.post("kv/range", "{'key':'YQ=='}", sent)).contains("invalid auth token");
+            }
+        }
+    }
 
     @Test
     void shouldEndATokenWithItsSecretOrItsPassword() throws Exception {

@@ -11,6 +11,7 @@ import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.node.RaftNode;
+import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
@@ -25,6 +26,9 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,8 +114,32 @@ final class ServerTlsTest {
                     .startsWith("header");
             assertThat(List.of(ann.send(range), ann.send(put)))
                     .allMatch(answer -> answer.contains("user name is empty"));
+
+            assertThat(post(follower, authority, "https://127.0.0.1:" + follower.port()))
+                    .contains("header");
+            assertThat(post(follower, authority, "https://other.example")).contains("user name is empty");
+
+            // A certificate needs no login, and so no majority.
+            nodes.remove(1 - nodes.indexOf(follower)).close();
+            assertThat(root.snapshot()).toIterable().isNotEmpty();
         } finally {
             CloseHelper.closeAll(nodes);
+        }
+    }
+
+    /** Writes like a web page in a browser that has the certificate of root. */
+    private static String post(final GatewayNode node, final TestAuthority authority, final String origin)
+            throws IOException {
+        final Path files = authority.authorities();
+        try (Socket socket = TlsConfig.contextsOf(
+                        files.resolveSibling("root.pem"), files.resolveSibling("root.key"), files)
+                .get()
+                .getSocketFactory()
+                .createSocket("127.0.0.1", node.port())) {
+            socket.getOutputStream()
+                    .write(HttpPage.utf8("POST /v3/kv/put HTTP/1.0\r\nHost: 127.0.0.1:" + node.port() + "\r\nOrigin: "
+                            + origin + "\r\nContent-Length: 14\r\n\r\n{\"key\":\"YQ==\"}"));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

@@ -125,7 +125,7 @@ public final class KvAccess {
         if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogins.OF_THIS_PROCESS))) {
             return KvStatus.OK;
         }
-        final @Nullable String user = callers.userOf(token, nowMs);
+        final @Nullable String user = callers.userOf(certified, token, nowMs);
         if (user == null) {
             return KvStatus.INVALID_TOKEN;
         }
@@ -181,7 +181,8 @@ public final class KvAccess {
         if (!callers.isEnabled()) {
             return;
         }
-        final String user = token.length == 0 && callers.isUser(certified) ? certified : callers.userOf(token, nowMs);
+        final String user =
+                token.length == 0 && callers.isUser(certified) ? certified : callers.userOf(certified, token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
@@ -193,7 +194,8 @@ public final class KvAccess {
     }
 
     void login(final CommittedCommand command, final ResponseWriter response) {
-        final String name = callers.provenUser(request.buffer(), request.valueOffset(), request.valueLength());
+        final String name =
+                callers.provenUser(command.user(), request.buffer(), request.valueOffset(), request.valueLength());
         if (name == null) {
             reads.answer(response, KvStatus.WRONG_PASSWORD);
             return;

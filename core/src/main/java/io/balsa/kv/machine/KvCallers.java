@@ -13,7 +13,6 @@ import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard.Denial;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -59,7 +58,7 @@ public final class KvCallers {
                 .put(secret)
                 .put(KvPasswordKeys.hash(name.getBytes(UTF_8)))
                 .put(verifier);
-        final byte[] token = Arrays.copyOf(KvPasswordKeys.hash(source.array()), KvLogins.TOKEN_LENGTH);
+        final byte[] token = KvLogins.gatewayToken(source.array());
         gatewayTokens.put(name, token);
         gatewayUsers.put(ByteBuffer.wrap(token), name);
     }
@@ -85,6 +84,12 @@ public final class KvCallers {
         return user == null ? gatewayUsers.get(ByteBuffer.wrap(token)) : user;
     }
 
+    /** Like {@link #userOf(byte[], long)}. A client whose certificate names a user is not a gateway. */
+    @Nullable
+    String userOf(final String certified, final byte[] token, final long nowMs) {
+        return certified.isEmpty() ? userOf(token, nowMs) : tokens.userOf(token, nowMs);
+    }
+
     /** Returns the user of a token that is still stored, or null. */
     private @Nullable String userOf(final byte @Nullable [] token) {
         return token == null ? null : userOf(token, Long.MIN_VALUE);
@@ -103,6 +108,11 @@ public final class KvCallers {
     /** Returns how often the rights were changed. */
     public long version() {
         return version;
+    }
+
+    /** Returns the stored password of a user, or null. */
+    public @Nullable KvPassword passwordOf(final String user) {
+        return KvLogins.passwordOf(rights, user);
     }
 
     KvRights rights() {
@@ -160,11 +170,12 @@ public final class KvCallers {
         final int bodyLength = length - KvRequestLayout.HEADER_LENGTH;
         return switch (bodyLength < 0 ? 0 : KvRequestLayout.operation(command, offset)) {
             case KvRequestLayout.AS_USER ->
-                knows(bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH)))
+                userOf(certified, bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH)), Long.MIN_VALUE)
+                                != null
                         ? KvStatus.OK
                         : KvStatus.INVALID_TOKEN;
             case KvRequestLayout.LOGIN ->
-                provenUser(command, body, bodyLength) != null ? KvStatus.OK : KvStatus.WRONG_PASSWORD;
+                provenUser(certified, command, body, bodyLength) != null ? KvStatus.OK : KvStatus.WRONG_PASSWORD;
             default -> isUser(certified) ? KvStatus.OK : KvStatus.USER_REQUIRED;
         };
     }
@@ -182,15 +193,20 @@ public final class KvCallers {
 
     /** Returns the user whose password the value of a login proves, or null; see {@link KvLogins}. */
     @Nullable
-    String provenUser(final DirectBuffer login, final int offset, final int length) {
+    String provenUser(final String certified, final DirectBuffer login, final int offset, final int length) {
         final int nameOffset = KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
         if (length <= nameOffset) {
             return null;
         }
         final String name = new String(bytes(login, offset + nameOffset, length - nameOffset), UTF_8);
-        final KvPassword password = KvLogins.passwordOf(rights, name);
+        final KvPassword password = passwordOf(name);
         final byte[] key = bytes(login, offset + KvLogins.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
-        return password != null && KvPasswordKeys.accepts(password, key) ? name : null;
+        // Only a gateway checks an imported password. Its key proves less, because a backup reveals it.
+        return password != null
+                        && (password.iterations() >= 0 || certified.isEmpty())
+                        && KvPasswordKeys.accepts(password, key)
+                ? name
+                : null;
     }
 
     static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {

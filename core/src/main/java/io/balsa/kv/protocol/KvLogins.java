@@ -2,12 +2,12 @@ package io.balsa.kv.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.EtcdFormats;
 import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRights;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A gateway checks the certificates of its clients itself. To act for their users, it uses <em>gateway tokens</em>. Each node derives
  * them from a secret in its state, so they need no login and do not expire. No request returns the secret or such a token.
+ * But a backup contains the secret. So a gateway rejects such a token from any client, and the store rejects it from a client whose
+ * certificate names a user.
  *
  * <p>Threading: stateless.
  */
@@ -34,6 +36,9 @@ public final class KvLogins {
     /** Token that gives a query all rights. Only the nodes that run in this process accept it. */
     public static final byte[] OF_THIS_PROCESS = newToken();
 
+    /** Gateway tokens begin with this number, so a node that does not know the secret yet can recognize them. */
+    private static final int GATEWAY_MARK = 0x6761_7465;
+
     private KvLogins() {}
 
     /** See {@link io.balsa.kv.KvLogin#token}. */
@@ -42,6 +47,16 @@ public final class KvLogins {
             final UnaryOperator<byte[]> queries,
             final String name,
             final String password) {
+        return tokenForKey(
+                commands, queries, name, (salt, iterations) -> KvPasswordKeys.key(password, salt, iterations));
+    }
+
+    /** Logs in with the key that a function derives from the salt and the iterations. */
+    public static byte[] tokenForKey(
+            final UnaryOperator<byte[]> commands,
+            final UnaryOperator<byte[]> queries,
+            final String name,
+            final BiFunction<byte[], Integer, byte[]> key) {
         final byte[] nameBytes = name.getBytes(UTF_8);
         final DirectBuffer response = KvResponses.checked(queries.apply(request(KvRequestLayout.SALT, nameBytes)));
         final byte[] salt = new byte[KvPasswordKeys.SALT_LENGTH];
@@ -50,7 +65,7 @@ public final class KvLogins {
         final byte[] token = newToken();
         final byte[] proof = ByteBuffer.allocate(TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH + nameBytes.length)
                 .put(token)
-                .put(KvPasswordKeys.key(password, salt, iterations))
+                .put(key.apply(salt, iterations))
                 .put(nameBytes)
                 .array();
         KvResponses.checked(commands.apply(request(KvRequestLayout.LOGIN, proof)));
@@ -64,7 +79,7 @@ public final class KvLogins {
     public static KvPassword password(final KvRights rights, final String name, final String password) {
         final KvPassword old = passwordOf(rights, name);
         return old != null
-                        && (old.iterations() > 0 || EtcdFormats.find().isPresent())
+                        && old.iterations() > 0
                         && KvPasswordKeys.accepts(old, KvPasswordKeys.key(password, old.salt(), old.iterations()))
                 ? old
                 : KvPassword.of(password);
@@ -104,7 +119,20 @@ public final class KvLogins {
     public static byte[] newToken() {
         final byte[] token = new byte[TOKEN_LENGTH];
         new SecureRandom().nextBytes(token);
-        return token;
+        return isOfGateway(token) ? newToken() : token;
+    }
+
+    /** Returns the gateway token for secret bytes. */
+    public static byte[] gatewayToken(final byte[] source) {
+        return ByteBuffer.allocate(TOKEN_LENGTH)
+                .putInt(GATEWAY_MARK)
+                .put(KvPasswordKeys.hash(source), 0, TOKEN_LENGTH - Integer.BYTES)
+                .array();
+    }
+
+    /** Returns whether a token has the form of a gateway token. */
+    public static boolean isOfGateway(final byte[] token) {
+        return ByteBuffer.wrap(token).getInt() == GATEWAY_MARK;
     }
 
     /** Returns the password of a user, or null if the user has none or does not exist. */

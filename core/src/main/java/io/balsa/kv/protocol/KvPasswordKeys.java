@@ -1,7 +1,8 @@
 package io.balsa.kv.protocol;
 
-import io.balsa.kv.EtcdFormats;
+import io.balsa.kv.KvException;
 import io.balsa.kv.KvPassword;
+import io.balsa.kv.KvStatus;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -28,10 +29,11 @@ public final class KvPasswordKeys {
     public static byte[] key(final String password, final byte[] stored, final int iterations) {
         final byte[] salt = Arrays.copyOf(stored, SALT_LENGTH);
         if (iterations < 0) {
-            return EtcdFormats.find()
-                    .orElseThrow(() -> new IllegalStateException("a password that was imported from etcd needs bcrypt;"
-                            + " add balsa-etcd to the class path, or give the user a new password"))
-                    .passwordKey(password, salt, -iterations);
+            throw new KvException(
+                    KvStatus.WRONG_PASSWORD,
+                    0,
+                    "there is no such user, or the password was imported from etcd and works only on etcd.port;"
+                            + " set the same or another password with: etcdctl user passwd");
         }
         // Append a newline, because the key derivation does not accept an empty password.
         final char[] characters = (password + '\n').toCharArray();

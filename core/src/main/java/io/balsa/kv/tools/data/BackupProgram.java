@@ -76,6 +76,9 @@ public final class BackupProgram {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print a JSON object.")
     private boolean asJson;
 
+    /** See {@link EtcdBackup#newOrigin}. */
+    private long origin;
+
     private BackupProgram(final InputStream in, final PrintStream out) {
         this.in = in;
         this.out = out;
@@ -351,6 +354,10 @@ public final class BackupProgram {
         try (EtcdBackup etcd = new EtcdBackup(disk, file, clusterId, progress())) {
             spec.commandLine().getErr().println("importing: " + etcd.description());
             etcd.write(backup);
+            origin = etcd.newOrigin();
+            if (origin != 0) {
+                spec.commandLine().getErr().println(EtcdBackup.ONLY_ONCE);
+            }
         }
     }
 
@@ -379,7 +386,7 @@ public final class BackupProgram {
 
     private int createCluster(final Path backup, final Path target, final long clusterId, final int size) {
         final ClusterProcesses cluster =
-                ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
+                ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, origin, progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
             out.println(Json.line(Json.of(cluster, target).put("index", index)));

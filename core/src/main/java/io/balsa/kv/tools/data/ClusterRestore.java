@@ -39,6 +39,7 @@ final class ClusterRestore {
      * @param clusterId id of the new cluster; must differ from the id in the backup
      * @param size number of nodes, 1 to {@link ClusterProcesses#MAX_SIZE}
      * @param firstPort first port to try
+     * @param origin number of the log's origin; 0 lets the first leader choose it
      * @param progress called after each read, with the number of bytes
      * @throws IllegalArgumentException when the cluster id or the size is invalid
      * @throws ClusterException when the backup is damaged, or the folder is not empty or cannot be written
@@ -50,6 +51,7 @@ final class ClusterRestore {
             final long clusterId,
             final int size,
             final int firstPort,
+            final long origin,
             final LongConsumer progress) {
         final Path folder = requirePlace(disk, target, size);
         NodeRestore.requireNewCluster(verify(disk, backup, progress), clusterId);
@@ -57,7 +59,7 @@ final class ClusterRestore {
         final List<Integer> nodeIds = IntStream.rangeClosed(1, size).boxed().toList();
         for (final int nodeId : nodeIds) {
             final Path data = NodeProcess.dataDirectory(ClusterProcesses.nodeFolder(unfinished, nodeId));
-            NodeRestore.restore(disk, backup, data, clusterId, nodeId, nodeIds, progress);
+            NodeRestore.restore(disk, backup, data, clusterId, nodeId, nodeIds, origin, progress);
         }
         try {
             for (final int nodeId : nodeIds) {

@@ -310,7 +310,7 @@ class BackupProgramTest {
     }
 
     private void restore(final Disk disk, final Path place) {
-        ClusterRestore.restore(disk, backup(), place, NEW_CLUSTER, 2, 20_000, bytes -> {});
+        ClusterRestore.restore(disk, backup(), place, NEW_CLUSTER, 2, 20_000, 0, bytes -> {});
     }
 
     @ParameterizedTest
