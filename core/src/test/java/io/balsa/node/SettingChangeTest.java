@@ -47,6 +47,7 @@ class SettingChangeTest {
     enum Change {
         NO_SYNCS(config -> config.syncPolicy(SyncPolicy.NEVER), config -> config.syncPolicy(SyncPolicy.NEVER)),
         PREFERRED_LEADERS(config -> config.preferredLeaders(2), config -> config.preferredLeaders(1, 3)),
+        ADMINISTRATORS(config -> config.adminUsers("anna"), config -> config.adminUsers("*")),
         OWN_ADDRESS(config -> config.advertise("127.0.0.2").bind("127.0.0.2"), config -> config.advertise("127.0.0.3")
                 .bind("127.0.0.3")),
         ALL_ADDRESSES(

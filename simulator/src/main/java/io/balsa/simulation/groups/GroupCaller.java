@@ -118,6 +118,7 @@ final class GroupCaller implements ClientProcess {
         final int childId = number * RangeMachine.FIRST_GROUPS + register / RangeMachine.REGISTERS_PER_GROUP;
         final CompletableFuture<byte[]> unused =
                 calls.client().group(owners[register]).commandAsync(RangeMachine.split(register, childId));
+        program.run();
     }
 
     /** Reads each register, so that the history shows a lost write. */
@@ -156,6 +157,7 @@ final class GroupCaller implements ClientProcess {
                         onProblem(operation, problem);
                     }
                 }));
+        program.run();
     }
 
     private void onAnswer(final Operation operation, final int groupId, final UnsafeBuffer response) {
