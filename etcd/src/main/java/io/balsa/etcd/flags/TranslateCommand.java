@@ -78,9 +78,9 @@ public final class TranslateCommand implements Runnable {
                         .println("translate: like etcd, uses only the file of --config-file: given=" + flags.keySet());
             }
             flags = EtcdFlags.ofFile(PathText.parse(configFile));
-        } else if (flags.isEmpty() && words.isEmpty()) {
+        } else if (flags.isEmpty() && overrides.isEmpty() && (hasFile || words.isEmpty())) {
             throw new IllegalArgumentException(
-                    "nothing to translate; name a file, set ETCD_* variables, or write etcd's flags after --");
+                    "nothing to translate; name a file with settings of etcd, set ETCD_* variables, or write etcd's flags after --");
         }
         flags.putAll(overrides);
         final FlagTranslation translation = new FlagTranslation(flags, clusterId, portOffset);

@@ -144,6 +144,9 @@ final class TranslateCommandTest {
                 "ETCD_NAME=a ETCD_DATA_DIR=b",
                 "a: [",
                 "text",
+                "",
+                "# ETCD_NAME=a",
+                "NAME=a",
                 "spec: {}",
                 "listen-client-urls: a:1"
             })
