@@ -91,6 +91,8 @@ class NodeAddressTest {
     @Test
     void shouldConnectToAFirstMemberThatWasAwayWhenTheNodeJoined() {
         begin(3);
+        // The leader refuses the removal until the remaining voters have caught up.
+        Spin.until(() -> nodes.values().stream().allMatch(node -> node.appliedIndex() > 0));
         change(ClusterOperation.REMOVE, 1);
         assertThat(join()).isEqualTo(4);
 

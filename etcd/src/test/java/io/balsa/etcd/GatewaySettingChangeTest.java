@@ -63,6 +63,9 @@ final class GatewaySettingChangeTest {
         ADDRESSES("etcd.addresses"),
         REQUEST_BYTES("etcd.max.request.bytes"),
         TXN_OPERATIONS("etcd.max.txn.operations"),
+        LISTENERS("etcd.bind", "etcd.metrics.urls"),
+        QUOTA("etcd.quota.bytes"),
+        COMPACTION("etcd.compaction.keep.s", "etcd.compaction.keep.revisions"),
         PROGRESS("etcd.watch.progress.s"),
         TLS("etcd.tls.certificate", "etcd.tls.key"),
         CLIENT_CERTIFICATES("etcd.tls.certificate", "etcd.tls.key", "etcd.tls.authorities");
@@ -139,6 +142,11 @@ final class GatewaySettingChangeTest {
         return switch (key) {
             case "etcd.port" -> FreePorts.find(highestPort + 1, 1).get(0).toString();
             case "etcd.addresses" -> "1=127.0.0.1:1001,2=127.0.0.1:1002,3=127.0.0.1:1003";
+            case "etcd.bind" -> "127.0.0.1";
+            case "etcd.metrics.urls" ->
+                "http://127.0.0.1:" + FreePorts.find(highestPort + 100, 1).get(0);
+            case "etcd.quota.bytes" -> "64m";
+            case "etcd.compaction.keep.s", "etcd.compaction.keep.revisions" -> "1";
             case "etcd.max.request.bytes" -> "1000";
             case "etcd.max.txn.operations", "etcd.watch.progress.s" -> "1";
             default -> tlsFiles().getProperty(key.substring(EtcdSettings.PREFIX.length()));
