@@ -47,9 +47,14 @@ public final class AdministratorCheck {
      */
     public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
         apply.requireNotLent();
+        final String user = apply.users().ofConnection(connectionId);
+        if (!apply.users().mayAdminister(user)) {
+            return "this client may not administer the group: user=" + (user.isEmpty() ? "none" : user)
+                    + "; use a certificate whose name is in the host's setting admin.users";
+        }
         apply.runningCall().begin(ServiceCall.ADMISSION);
         try {
-            stateMachine.checkAdministrator(apply.users().ofConnection(connectionId), credentials);
+            stateMachine.checkAdministrator(user, credentials);
             return null;
         } catch (final CommandRejectedException e) {
             return String.valueOf(e.getMessage());

@@ -1,6 +1,7 @@
 package io.balsa.apply;
 
 import io.balsa.statemachine.StateMachine;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /**
@@ -19,6 +20,7 @@ public final class SessionUsers {
     private final CommandVersion version;
     private final SessionTable sessions;
     private LongFunction<String> connections = connectionId -> "";
+    private List<String> administrators = List.of();
 
     SessionUsers(final int since, final CommandVersion version, final SessionTable sessions) {
         this.since = since;
@@ -29,6 +31,15 @@ public final class SessionUsers {
     /** Sets the function that returns the user of a connection. By default, connections have no user. */
     public void useConnections(final LongFunction<String> userByConnectionId) {
         connections = userByConnectionId;
+    }
+
+    /** Sets the host's {@code admin.users}. If there are none, only the state machine decides who may administer the group. */
+    public void limitAdministrators(final List<String> names) {
+        administrators = names;
+    }
+
+    boolean mayAdminister(final String user) {
+        return administrators.isEmpty() || administrators.contains("*") || administrators.contains(user);
     }
 
     /** Returns whether at least one command version of the state machine supports users. That version does not have to be active. */

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClusterChange;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.RawHostCalls;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.client.SnapshotRequest;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.cluster.ClusterProgram;
@@ -57,6 +60,14 @@ class HostAdminTest extends CountingHosts {
 
         final ClientConfig other =
                 config.tls(authority.issue(TlsMode.REQUIRED, "bob")).build();
+        final ClientConfig ofGroup = config.group(1).build();
+        for (final ClusterOperation operation : List.of(ClusterOperation.LEAD, ClusterOperation.REMOVE)) {
+            assertThatThrownBy(() -> ClusterChange.send(ofGroup, operation, 1)).hasMessageContaining("admin.users");
+        }
+        assertThatThrownBy(() -> SnapshotRequest.send(ofGroup)).hasMessageContaining("admin.users");
+        assertThat(SnapshotRequest.send(
+                        config.tls(authority.issue(TlsMode.REQUIRED, "anna")).build()))
+                .isNotNull();
         assertThatThrownBy(() -> HostAdmin.of(other).remove(1, 1))
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessageContaining("user=bob");

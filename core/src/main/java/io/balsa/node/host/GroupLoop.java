@@ -127,6 +127,7 @@ final class GroupLoop implements Chores, Executor {
                 services);
         final Replica replica = new Replica(parts, services, parts.attach(router, services));
         parts.apply().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
+        parts.apply().users().limitAdministrators(host.config().adminUsers());
         loop.replicas().add(slot, replica);
         group.onStarted(replica);
         return () -> serve(group, replica, services.replies());
