@@ -51,8 +51,16 @@ public final class HostAdmin {
 
     /** Asks all hosts for their replicas. Fails only if no host answers. */
     public HostSurvey survey() {
+        return surveyWithout();
+    }
+
+    /** Like {@link #survey()}, but omits drained and stopped hosts from {@link HostSurvey#silentHosts}. If one does answer, it is included. */
+    public HostSurvey surveyWithout(final int... goneHostIds) {
         try (HostCalls calls = new HostCalls(config)) {
-            return calls.survey(0, Integer.MAX_VALUE);
+            return calls.survey(
+                    0,
+                    Integer.MAX_VALUE,
+                    Set.copyOf(Arrays.stream(goneHostIds).boxed().toList()));
         }
     }
 

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,8 +42,13 @@ final class HostCalls implements AutoCloseable {
 
     /** Asks the configured hosts, and the hosts that they know, for their replicas in a range of groups. */
     HostSurvey survey(final int firstId, final int lastId) {
+        return survey(firstId, lastId, Set.of());
+    }
+
+    /** @param goneIds hosts that are not reported if they are silent */
+    HostSurvey survey(final int firstId, final int lastId, final Set<Integer> goneIds) {
         final Map<Integer, HostStatus> reports = new TreeMap<>();
-        final List<String> silent = new ArrayList<>();
+        final Map<String, String> silent = new LinkedHashMap<>();
         final Map<String, Integer> expectedIds = new HashMap<>();
         config.members().forEach(member -> expectedIds.put(member.toString(), 0));
         final Queue<String> addresses = new ArrayDeque<>(
@@ -57,20 +64,21 @@ final class HostCalls implements AutoCloseable {
                 reports.put(report.hostId(), report);
                 clusterId = probe.foundClusterId();
                 probe.otherMembers().forEach((id, other) -> {
-                    if (expectedIds.putIfAbsent(other, id) == null) {
+                    if (expectedIds.put(other, id) == null) {
                         addresses.add(other);
                     }
                 });
             } catch (final ClientException e) {
                 checkInterrupt();
-                silent.add(String.valueOf(e.getMessage()));
+                silent.put(address, String.valueOf(e.getMessage()));
             }
         }
         if (reports.isEmpty()) {
-            throw new ClientException("no host answers: " + String.join(", ", silent)
+            throw new ClientException("no host answers: " + String.join(", ", silent.values())
                     + "; check that these are the client ports of running hosts");
         }
-        return new HostSurvey(reports.values(), silent);
+        silent.keySet().removeIf(address -> goneIds.contains(expectedIds.getOrDefault(address, 0)));
+        return new HostSurvey(reports.values(), List.copyOf(silent.values()));
     }
 
     private HostStatus list(final StatusProbe probe, final String address, final int firstId, final int lastId) {

@@ -68,6 +68,20 @@ class HostToolsTest {
     }
 
     @Test
+    void shouldBackUpAfterEmptyHostsHaveLeft() {
+        try (TestHosts hosts = start("old", 3, config -> config)) {
+            hosts.create(IntStream.of(7), 2);
+            IntStream.of(1, 3).forEach(hosts::stop);
+            final String create = "create --to ROOT/all --at " + hosts.clientAddresses();
+
+            backup(2, create + " --group 7 --without 1");
+            backup(1, create + " --all-groups --without 1");
+            backup(0, create + " --all-groups --without 1,2,3");
+        }
+        assertThat(root.resolve("all/groups.txt")).hasContent("7\nend");
+    }
+
+    @Test
     void shouldCatchUpAndVoteAfterARepair() throws IOException {
         try (TestHosts hosts = start("old", 3, config -> config)) {
             fill(hosts, 1, 2, 3);

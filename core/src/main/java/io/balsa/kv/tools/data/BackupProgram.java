@@ -132,7 +132,16 @@ public final class BackupProgram {
             @Option(names = "--group", paramLabel = "ID", description = "Back up this group of hosts with many groups.")
                     final @Nullable Integer groupId,
             @Option(names = "--all-groups", description = "Back up all groups of the hosts. FILE is then a new folder.")
-                    final boolean allGroups) {
+                    final boolean allGroups,
+            @Option(
+                            names = "--without",
+                            split = ",",
+                            paramLabel = "I",
+                            description = "With --all-groups: hosts that were drained and stopped.")
+                    final int @Nullable [] goneIds) {
+        if (goneIds != null && !allGroups) {
+            throw new IllegalArgumentException("--without needs --all-groups; add that, or remove --without");
+        }
         if (allGroups && groupId != null) {
             throw new IllegalArgumentException(
                     "--group and --all-groups cannot be used together; give only one of them");
@@ -151,7 +160,8 @@ public final class BackupProgram {
                     ClientConfig.builder().members(nodes).clusterId(clusterId).build());
             final HostsBackup.Copy copy =
                     (id, at, part) -> new ClusterBackup(disk, user, err, id).create(at, clusterId, part, timeout);
-            new HostsBackup(disk, hosts::survey, copy, err).create(file);
+            new HostsBackup(disk, () -> goneIds == null ? hosts.survey() : hosts.surveyWithout(goneIds), copy, err)
+                    .create(file);
             print("backup", file, GroupSet.verify(disk, file, progress()));
         } else {
             print("backup", new ClusterBackup(disk, user, err, groupId).create(nodes, clusterId, file, timeout));

@@ -68,7 +68,7 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
         if (survey.silentHosts().size() >= Math.max(1, fewestVoters)) {
             throw new ClusterException(
                     "whole groups may be on hosts that do not answer: " + String.join("; ", survey.silentHosts())
-                            + "; start these hosts, or back up single groups with --group");
+                            + "; start these hosts, name drained ones with --without, or back up single groups with --group");
         }
         return survey;
     }
