@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica that a split adds to this host.
  *
- * @param mayHaveExisted whether the parent has lost its log after the split. This host may then also have lost votes in the new group
+ * @param mayHaveExisted whether the parent has lost its log, or has joined, after the split. This host may then have lost votes in the new group
  * @param start null if the parent has skipped the split by a snapshot, so that the new replica must get its state from its leader
  */
 public record NewGroup(

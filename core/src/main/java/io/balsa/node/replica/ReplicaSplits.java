@@ -35,10 +35,18 @@ public final class ReplicaSplits {
     /** The commit index at which this replica had its lost entries back, 0 if it has lost none. */
     private long lostUntilIndex;
 
+    /** Whether this replica has started empty and as no member, and has not heard from a leader yet. */
+    private boolean isJoining;
+
+    /** The leader's commit index when this replica joined. An earlier split that names this host was meant for an earlier replica. */
+    private long joinedAtIndex;
+
     /** @param host creates a group, unless the host has or had it; the future completes when the group is durable */
     ReplicaSplits(final ReplicaParts parts, final Function<NewGroup, CompletableFuture<Void>> host) {
         this.parts = parts;
         this.host = host;
+        isJoining = parts.log().lastIndex() == 0
+                && !parts.raft().membership().contains(parts.config().nodeId());
         parts.apply().splits().allow(parts.groupId());
         if (parts.log().lastIndex() == 0 && parts.origin().awaitedNumber() != 0) {
             // Two members that have skipped a split must not elect each other, and start the group without its state.
@@ -72,6 +80,10 @@ public final class ReplicaSplits {
         final boolean hasLoss = !parts.raft().status().mayVote();
         lostUntilIndex = hadLoss || hasLoss ? parts.raft().commitIndex() : lostUntilIndex;
         hadLoss = hasLoss;
+        if (isJoining) {
+            joinedAtIndex = parts.raft().status().leaderCommitIndex();
+            isJoining = joinedAtIndex == 0;
+        }
         final ApplyAgent apply = parts.apply();
         if (!apply.isAtHand() || retryTicks > 0) {
             return 0;
@@ -128,7 +140,7 @@ public final class ReplicaSplits {
         final CompletableFuture<Void> asked = host.apply(new NewGroup(
                 parts.groupId(),
                 child,
-                child.index() <= lostUntilIndex,
+                child.index() <= Math.max(lostUntilIndex, joinedAtIndex),
                 split == null ? null : startOf(split, child.index())));
         final CompletableFuture<Void> unused =
                 asked.whenComplete((none, error) -> parts.schedule().wakeUp());
