@@ -46,5 +46,7 @@ public enum Moment {
     /** A node has applied entries that its own disk does not have yet. */
     APPLIED_AHEAD,
     /** A node is about to replace its state with a snapshot. */
-    LOADING_SNAPSHOT
+    LOADING_SNAPSHOT,
+    /** A replica applies a split, and its host has not yet created the new group. */
+    SPLITTING
 }

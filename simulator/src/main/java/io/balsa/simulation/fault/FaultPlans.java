@@ -72,6 +72,7 @@ import static io.balsa.simulation.fault.FaultKind.WIPE;
 import static io.balsa.simulation.fault.FaultKind.WORN_PAGE;
 import static io.balsa.simulation.fault.FaultKind.WRITE_ERROR;
 
+import io.balsa.simulation.Moment;
 import io.balsa.simulation.settings.SimLoad;
 import java.util.EnumSet;
 import java.util.List;
@@ -440,6 +441,8 @@ public final class FaultPlans {
                     .withGroups(),
             new FaultPlan("splits", 6)
                     .with(SPLIT, 1.5)
+                    .with(CRASH, Moment.SPLITTING, 0.3)
+                    .with(CRASH_IN_OPERATION, Moment.SPLITTING, 0.3)
                     .with(MEMBERSHIP, 1.5)
                     .with(CRASH, 0.3)
                     .with(CRASH, ACKNOWLEDGED, 0.2)

@@ -1,5 +1,6 @@
 package io.balsa.simulation.groups;
 
+import io.balsa.simulation.Moment;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.fault.Effect;
@@ -45,7 +46,8 @@ final class GroupTable {
     }
 
     /** A replica has applied a split, perhaps not as the first. */
-    void onSplit(final int parentId, final int childId, final long index) {
+    void onSplit(final int hostId, final int parentId, final int childId, final long index) {
+        cluster.moments().on(Moment.SPLITTING, hostId);
         if (!groups.containsKey(childId)) {
             groups.put(childId, new SimGroup(childId, get(parentId), cluster));
             cluster.checkers(childId).committed().beginAfter(index);

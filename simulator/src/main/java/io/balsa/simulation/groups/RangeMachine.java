@@ -131,7 +131,7 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
             state[OWNERS + register] = childId;
             state[EXPIRIES + register] = 0;
         }
-        groups.onSplit(groupId, childId, command.index());
+        groups.onSplit(machine.nodeId(), groupId, childId, command.index());
     }
 
     @Override

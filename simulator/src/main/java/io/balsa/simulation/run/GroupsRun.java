@@ -21,6 +21,9 @@ final class GroupsRun {
         if (seed % 3 == 0) {
             cluster.useApplyThreads();
         }
+        if (seed % 4 == 3) {
+            cluster.settings().takeSnapshotsOften();
+        }
         if (spec.plan().readsInAllModes()) {
             cluster.readInAllModes();
             cluster.addListeners();

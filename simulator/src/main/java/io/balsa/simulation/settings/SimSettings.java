@@ -203,6 +203,11 @@ public final class SimSettings {
         areLogsShort = true;
     }
 
+    /** Snapshots follow each other so closely that they meet other rare events. */
+    public void takeSnapshotsOften() {
+        snapshotEntries = 5;
+    }
+
     /** Only the space on the disks limits the logs. */
     public void useSmallDisks() {
         areDisksSmall = true;
