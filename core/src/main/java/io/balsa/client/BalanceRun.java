@@ -62,6 +62,12 @@ final class BalanceRun {
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();
             if (work == 0) {
+                leaving.stream()
+                        .filter(id -> !survey.hosts().containsKey(id))
+                        .forEach(
+                                id -> progress.accept(
+                                        "warning: host " + id
+                                                + " does not answer; check the id, and keep its disk if a group may be only on silent hosts"));
                 progress.accept("done: " + moved());
                 return;
             }

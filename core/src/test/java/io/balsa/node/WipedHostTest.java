@@ -11,6 +11,8 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -85,6 +87,19 @@ class WipedHostTest {
         catchUp(2, 0);
         assertThat(votesInChild(2)).isFalse();
         assertThat(send(2, 1, Kind.ADD, 1)).isEqualTo(58);
+        admin().drain(2, line -> {});
+        assertThat(hosts.host(2).groups()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnWhenADrainCannotSeeTheGroupsOfItsHost() {
+        start(1);
+        hosts.stop(1);
+        final List<String> lines = new ArrayList<>();
+
+        admin().drain(1, lines::add);
+
+        assertThat(lines).anyMatch(line -> line.contains("keep its disk"));
     }
 
     private void start(final int... memberIds) {
