@@ -31,7 +31,8 @@ final class ClientAddresses {
 
     void replace(final Map<Integer, String> addresses, final IntPredicate isMember) {
         byNode = Map.copyOf(addresses);
-        others = new TreeMap<>(addresses);
+        others = new TreeMap<>((one, other) -> Integer.compareUnsigned(one - nodeId, other - nodeId));
+        others.putAll(addresses);
         others.keySet().removeIf(id -> id == nodeId || !isMember.test(id));
         final String list = otherMembers(id -> true);
         if (!list.equals(otherMembers)) {
@@ -62,7 +63,8 @@ final class ClientAddresses {
 
     /**
      * Returns all members other than this node, as {@code id=host:port,id=host:port}. If the address of a member is not
-     * known, nothing follows its {@code =}. A very long list is truncated.
+     * known, nothing follows its {@code =}. A very long list keeps the nodes that follow this one, in a ring of ids. So a client
+     * that asks each listed node in turn finds them all.
      */
     String otherMembers() {
         return otherMembers;
@@ -70,13 +72,18 @@ final class ClientAddresses {
 
     /** Like {@link #otherMembers()}, but only the members of one group. Only the gateway's thread may call this. */
     String otherMembers(final IntPredicate isInGroup) {
-        String list = "";
+        final Map<Integer, String> listed = new TreeMap<>();
+        int freeBytes = MAX_LIST_BYTES;
         for (final Map.Entry<Integer, String> node : others.entrySet()) {
             if (isInGroup.test(node.getKey())) {
-                final String longer = (list.isEmpty() ? "" : list + ",") + node.getKey() + "=" + node.getValue();
-                list = longer.getBytes(StandardCharsets.UTF_8).length <= MAX_LIST_BYTES ? longer : list;
+                final String entry = node.getKey() + "=" + node.getValue();
+                final int bytes = entry.getBytes(StandardCharsets.UTF_8).length;
+                if (bytes <= freeBytes) {
+                    listed.put(node.getKey(), entry);
+                    freeBytes -= bytes + 1;
+                }
             }
         }
-        return list;
+        return String.join(",", listed.values());
     }
 }

@@ -5,7 +5,7 @@ import org.agrona.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allocates larger buffers for the rare messages that do not fit into the normal ones.
+ * Allocates larger buffers for messages that do not fit into the current ones.
  *
  * <p>Threading: stateless.
  */

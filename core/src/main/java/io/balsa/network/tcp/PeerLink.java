@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * call the core before {@code offer} returns.
  *
  * <p>Threading: the transport's thread. Ownership: see {@link io.balsa.network.Transport} and {@link io.balsa.network.FrameHandler}.
- * Allocates nothing while the connection is open.
+ * While the connection is open, the link allocates only to enlarge its buffers.
  */
 final class PeerLink implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
@@ -55,6 +55,9 @@ final class PeerLink implements Consumer<SelectionKey> {
     private @Nullable SelectionKey key;
     private int version;
 
+    /** Up to this capacity, the queue grows instead of refusing a message. */
+    private int fullQueueBytes;
+
     /** Whether the queue waits for {@link #flush}, and not for the socket. */
     private boolean isHeld;
     /** Why the connection was closed. Null if there is no closed connection to report to the handler. */
@@ -73,8 +76,10 @@ final class PeerLink implements Consumer<SelectionKey> {
     private long sentAtNs;
     private long receivedAtNs;
 
+    /** @param firstBytes upper limit for the first size of each buffer */
     PeerLink(
             final int peerId,
+            final int firstBytes,
             final Handshake handshake,
             final FrameHandler handler,
             final TcpSettings settings,
@@ -85,8 +90,12 @@ final class PeerLink implements Consumer<SelectionKey> {
         this.settings = settings;
         this.counters = counters;
         log = new ConnectionLog(peerId);
-        queue = new SendQueue(settings.sendQueueBytes());
-        received = new ReceiveQueue(settings.receiveBufferBytes(), settings.maxMessageLength());
+        fullQueueBytes = settings.sendQueueBytes();
+        queue = new SendQueue(Math.min(firstBytes, fullQueueBytes));
+        received = new ReceiveQueue(
+                Math.min(firstBytes, settings.receiveBufferBytes()),
+                settings.receiveBufferBytes(),
+                settings.maxMessageLength());
     }
 
     int peerId() {
@@ -187,11 +196,20 @@ final class PeerLink implements Consumer<SelectionKey> {
         return queue.length();
     }
 
-    /**
-     * Enlarges the queue for a message that is longer than the queue's capacity. This is possible only if the queue is
-     * empty.
-     */
+    long bufferBytes() {
+        return (long) queue.capacity() + received.buffer().capacity();
+    }
+
+    /** Enlarges the queue up to its full capacity. Beyond that, only an empty queue grows, for a message that is longer than the queue. */
     private boolean makeRoom(final int length) {
+        final int neededBytes = queue.length() + length;
+        if (neededBytes <= fullQueueBytes) {
+            if (queue.grow(Math.min(fullQueueBytes, Math.max(neededBytes, 2 * queue.capacity())))) {
+                return true;
+            }
+            // Do not try again: each failed allocation blocks the thread.
+            fullQueueBytes = queue.capacity();
+        }
         if (length <= queue.capacity() || !queue.isEmpty()) {
             return false;
         }

@@ -34,10 +34,14 @@ final class ReceiveQueue {
     private final int maxMessageLength;
     private ByteBuffer bytes;
 
+    /** Up to this capacity, the buffer also grows when a read has filled it. */
+    private int fullCapacity;
+
     private int offset;
     private int end;
 
-    ReceiveQueue(final int capacity, final int maxMessageLength) {
+    ReceiveQueue(final int capacity, final int fullCapacity, final int maxMessageLength) {
+        this.fullCapacity = fullCapacity;
         bytes = ByteBuffer.allocateDirect(capacity);
         buffer = new UnsafeBuffer(bytes);
         this.maxMessageLength = maxMessageLength;
@@ -99,6 +103,10 @@ final class ReceiveQueue {
      * @return false if there is not enough memory
      */
     boolean compact() {
+        if (end == bytes.capacity() && end < fullCapacity && !resize(Math.min(fullCapacity, 2 * end))) {
+            // Do not try again: each failed allocation blocks the thread.
+            fullCapacity = end;
+        }
         final int rest = end - offset;
         if (offset > 0 && rest > 0) {
             buffer.putBytes(0, buffer, offset, rest);
@@ -109,8 +117,11 @@ final class ReceiveQueue {
     }
 
     private boolean grow(final int length) {
-        final ByteBuffer larger =
-                DirectMemory.tryReplace(bytes, Math.min(maxMessageLength, Math.max(length, 2 * bytes.capacity())));
+        return resize(Math.min(maxMessageLength, Math.max(length, 2 * bytes.capacity())));
+    }
+
+    private boolean resize(final int capacity) {
+        final ByteBuffer larger = DirectMemory.tryReplace(bytes, capacity);
         if (larger == null) {
             return false;
         }

@@ -62,7 +62,7 @@ final class SendQueue {
     }
 
     /**
-     * Enlarges the queue, which must be empty.
+     * Enlarges the queue, and keeps its bytes.
      *
      * @return false if there is not enough memory
      */
@@ -71,9 +71,15 @@ final class SendQueue {
         if (larger == null) {
             return false;
         }
+        buffer.wrap(larger);
+        if (length > capacity - head) {
+            // The first part must again reach the end of the ring.
+            final int newHead = head + newCapacity - capacity;
+            buffer.putBytes(newHead, buffer, head, capacity - head);
+            head = newHead;
+        }
         capacity = newCapacity;
         memory = larger;
-        buffer.wrap(larger);
         first = larger.duplicate();
         second = larger.duplicate();
         return true;

@@ -47,6 +47,14 @@ public final class TcpTransport implements Transport {
      */
     private static final long MEMORY_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /**
+     * With more peers than this, a new peer starts with small buffers, which grow with its traffic up to the sizes in the settings. Full
+     * buffers for a hundred hosts would take half a gigabyte, although each connection carries only a small part of the traffic.
+     */
+    private static final int FEW_PEERS = 8;
+
+    private static final int SMALL_BUFFER_BYTES = 16 << 10;
+
     private record Peer(PeerLink link, PeerDialer dialer) {
         void shutDown() {
             dialer.shutDown();
@@ -94,7 +102,8 @@ public final class TcpTransport implements Transport {
         // old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
-            final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
+            final int firstBytes = peers.size() + waiting.size() > FEW_PEERS ? SMALL_BUFFER_BYTES : Integer.MAX_VALUE;
+            final PeerLink link = new PeerLink(address.nodeId(), firstBytes, handshake, handler, settings, counters);
             return new Peer(link, new PeerDialer(selector, address, link, handshake, firstAttempt, settings, counters));
         };
         setPeers(members);
@@ -106,6 +115,11 @@ public final class TcpTransport implements Transport {
     /** Returns the address on which the transport listens. */
     public InetSocketAddress localAddress() {
         return acceptor.localAddress();
+    }
+
+    /** Returns the direct memory of the send queues and receive buffers of all peers. */
+    public long bufferBytes() {
+        return peers.stream().mapToLong(peer -> peer.link().bufferBytes()).sum();
     }
 
     @Override

@@ -18,10 +18,12 @@ import io.balsa.node.settings.MemberSettings;
 import io.balsa.node.settings.PartSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@value #GUEST_MS} ms.
  *
  * <p>This node sends all announcements to a peer when the peer connects, and again whenever the announcements or the membership change.
+ * A host with many groups then sends only the differences. Otherwise one new host would cost a hundred hosts a million messages.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
@@ -53,6 +56,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         private final int nodeId;
         /** Value of {@link AddressBook#changeCount} when the announcements were last sent on the current connection. */
         private int toldChange = UNTOLD;
+
+        /** What a host with many groups has passed on over the current connection. */
+        private List<Announcement> told = List.of();
 
         private boolean isGuest;
         private int disconnectedTicks;
@@ -81,6 +87,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private @Nullable Announcement reportedRival;
     private volatile List<Member> known;
     private volatile int[] nodeIds = {};
+    private volatile int[] addressedIds = {};
     private volatile Map<Integer, String> labels = Map.of();
     private final Queue<Announcement> newLabels = new ConcurrentLinkedQueue<>();
 
@@ -111,6 +118,11 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     @Override
     public int[] nodeIds() {
         return nodeIds;
+    }
+
+    /** Returns the sorted ids of all nodes whose address is known, including those that are no peers now. Any thread may call this. */
+    int[] addressedIds() {
+        return addressedIds;
     }
 
     /** Attaches a text to a learner until it announces its address. All members store the text. Any thread may call this. */
@@ -159,11 +171,13 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
             book.merge(newLabels.remove());
         }
         boolean isChanged = hasNewGuest || !groups.get().equals(roster) || book.changeCount() != storedChange;
+        List<Announcement> toPassOn = null;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
             if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
-                tell(open.publisher(), peer, Feature.LEARNER_LABELS.isIn(version));
+                toPassOn = toPassOn == null ? book.toPassOn(roster::contains) : toPassOn;
+                tell(open.publisher(), peer, toPassOn, Feature.LEARNER_LABELS.isIn(version));
             }
             peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
             if (peer.disconnectedTicks > guestTicks) {
@@ -176,13 +190,20 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         }
     }
 
-    private void tell(final AnnouncementPublisher publisher, final Peer peer, final boolean knowsLabels) {
-        if (book.toPassOn(roster::contains).stream()
+    private void tell(
+            final AnnouncementPublisher publisher,
+            final Peer peer,
+            final List<Announcement> all,
+            final boolean knowsLabels) {
+        final Set<Announcement> told = new HashSet<>(peer.told);
+        if (all.stream()
+                .filter(each -> !told.contains(each))
                 .map(each -> knowsLabels || !AddressBook.isLabel(each)
                         ? each
                         : new Announcement(each.nodeId(), each.generation(), AddressBook.UNKNOWN))
                 .allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
             peer.toldChange = book.changeCount();
+            peer.told = hasGroups ? all : List.of();
         }
     }
 
@@ -227,6 +248,8 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
                 .collect(Collectors.toMap(
                         Announcement::nodeId, each -> each.address().substring(AddressBook.LABEL.length())));
         nodeIds = now.stream().mapToInt(Member::nodeId).toArray();
+        addressedIds =
+                book.nodeIds().filter(nodeId -> book.find(nodeId) != null).toArray();
         open.transport().setPeers(now.stream().map(MemberSettings::peerAddress).toList());
         final Announcement own = book.own();
         if (own != null && own.address().equals(config.self().address())) {
@@ -278,6 +301,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         final Peer peer = peer(peerId);
         if (peer != null) {
             peer.toldChange = UNTOLD;
+            peer.told = List.of();
         }
     }
 
@@ -312,8 +336,13 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         }
         book.mergeFirstHand(announcement);
         if (book.find(nodeId) != null) {
+            // After a restart, all peers introduce themselves at once, and mostly with addresses that are in use
+            // already.
+            final boolean isNew = peer(nodeId) == null || !known.contains(book.find(nodeId));
             admit(nodeId);
-            update();
+            if (isNew) {
+                update();
+            }
         }
         return true;
     }

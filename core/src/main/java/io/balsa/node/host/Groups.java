@@ -289,7 +289,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             throw new IllegalStateException("the group was removed from this host: groupId=" + groupId + ", nodeId="
                     + nodeId + "; choose another id, or use join if the group runs on other hosts");
         }
-        final int[] knownIds = host.addresses().nodeIds();
+        final int[] knownIds = host.addresses().addressedIds();
         if (IntStream.of(members.voters()).anyMatch(id -> Arrays.binarySearch(knownIds, id) < 0)) {
             throw new IllegalStateException("this host has no address for a member: groupId=" + groupId + ", " + members
                     + ", known hosts=" + Arrays.toString(knownIds) + "; start that host with advertise first");

@@ -88,6 +88,29 @@ class SendQueueTest {
         });
     }
 
+    @Test
+    void shouldKeepItsBytesWhenItGrows() throws IOException {
+        final byte[] bytes = new byte[3 * CAPACITY];
+        new Random(1).nextBytes(bytes);
+        for (int head = 0; head < CAPACITY; head++) {
+            for (final int added : new int[] {1, CAPACITY}) {
+                final SendQueue growing = new SendQueue(CAPACITY);
+                channel.bytes.reset();
+                growing.put(ByteBuffer.wrap(bytes, 0, CAPACITY));
+                channel.appetite = head;
+                growing.writeTo(channel, ByteBuffer.allocate(0));
+                growing.put(ByteBuffer.wrap(bytes, CAPACITY, head));
+
+                assertThat(growing.grow(CAPACITY + added)).isTrue();
+
+                growing.put(ByteBuffer.wrap(bytes, CAPACITY + head, added));
+                channel.appetite = Integer.MAX_VALUE;
+                growing.writeTo(channel, ByteBuffer.allocate(0));
+                assertThat(channel.taken()).isEqualTo(Arrays.copyOf(bytes, CAPACITY + head + added));
+            }
+        }
+    }
+
     private int write(final ByteBuffer body) {
         try {
             return queue.writeTo(channel, body);

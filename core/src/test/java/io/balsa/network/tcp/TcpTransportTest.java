@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.network.NetworkCounter;
+import io.balsa.network.PeerAddress;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Seeds;
 import java.nio.ByteBuffer;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +109,36 @@ class TcpTransportTest {
             assertThat(handler2.numbers()).isEqualTo(sentTo2);
             assertThat(handler1.isAnyDamaged() || handler2.isAnyDamaged()).isFalse();
         });
+    }
+
+    @Test
+    void shouldGrowOnlyTheBuffersOfABusyPeerAmongMany() {
+        final TcpSettings usual = TcpSettings.forMessagesUpTo(MAX_MESSAGE_LENGTH);
+        // The node with the lowest id opens no connections.
+        final TcpNode hub = opened(new TcpNode(
+                1,
+                usual,
+                handler1,
+                IntStream.rangeClosed(2, 100).mapToObj(TcpNode::member).toArray(PeerAddress[]::new)));
+        final TcpNode busy = opened(new TcpNode(2, usual, handler2, hub.address()));
+        TcpNode.await("a connection", () -> busy.transport().isConnected(1), hub, busy);
+        final long firstBytes = hub.transport().bufferBytes();
+        assertThat(firstBytes).isLessThan(4 << 20);
+
+        final long sent = LongStream.iterate(0, i -> offer(hub, 2, 1000, 3000), i -> i + 1)
+                .count();
+        assertThat(hub.transport().queuedBytes(2)).isBetween(usual.sendQueueBytes() - 4000, usual.sendQueueBytes());
+        final long received = LongStream.iterate(0, i -> offer(busy, 1, 1000, 3000), i -> i + 1)
+                .count();
+        TcpNode.await(
+                "all messages",
+                () -> handler2.numbers().size() == sent && handler1.numbers().size() == received,
+                hub,
+                busy);
+
+        assertThat(handler1.isAnyDamaged() || handler2.isAnyDamaged()).isFalse();
+        assertThat(hub.transport().bufferBytes() - firstBytes)
+                .isBetween((long) usual.sendQueueBytes(), (long) usual.sendQueueBytes() + usual.receiveBufferBytes());
     }
 
     @Test
