@@ -5,7 +5,7 @@
  * is simulated: the transport between nodes, the sockets between clients and nodes, disks and clocks.
  *
  * <p>This package has time, randomness and violations. Each subpackage uses only those before it: {@code service}, {@code settings},
- * {@code fault}, {@code tcp}, {@code network}, {@code safety}, {@code cluster}, {@code liveness}, {@code groups}, {@code story},
+ * {@code fault}, {@code tcp}, {@code network}, {@code safety}, {@code cluster}, {@code liveness}, {@code groups}, {@code scale}, {@code story},
  * {@code trace}, {@code run}, {@code process}, {@code command}.
  *
  * <pre>

@@ -8,6 +8,7 @@ import io.balsa.simulation.process.ProcessRun;
 import io.balsa.simulation.run.FailureReport;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.simulation.run.Shrinker;
+import io.balsa.simulation.scale.ScaleRun;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,6 +43,7 @@ public final class SimulateCommand {
 
     private double intensity = 1;
     private int nodes;
+    private final List<Integer> hostCounts = new ArrayList<>();
     private @Nullable List<Integer> faults;
     private Path pages = Path.of(System.getProperty("balsa.home", "."), "target", "simulations");
     private boolean traced;
@@ -88,6 +90,9 @@ public final class SimulateCommand {
         NODE_EVENTS.setLevel(Level.OFF);
         if (command.processSeconds > 0) {
             return command.runProcesses();
+        }
+        if (!command.hostCounts.isEmpty()) {
+            return command.countCosts();
         }
         if (command.show != null) {
             out.println(command.show.write(command.pages));
@@ -192,6 +197,16 @@ public final class SimulateCommand {
                             "nodes out of range: nodes=" + nodes + ", min=1, max=" + RunSpec.MOST_NODES);
                 }
             }
+            case "--hosts" -> {
+                for (final String text : value.split(",", -1)) {
+                    final int hosts = Integer.parseInt(text);
+                    if (hosts < ScaleRun.LEAST_HOSTS || hosts > ScaleRun.MOST_HOSTS) {
+                        throw new IllegalArgumentException("hosts out of range: hosts=" + hosts + ", min="
+                                + ScaleRun.LEAST_HOSTS + ", max=" + ScaleRun.MOST_HOSTS);
+                    }
+                    hostCounts.add(hosts);
+                }
+            }
             case "--show" -> show = ShowCases.of(value);
             case "--pages" -> {
                 pages = Path.of(value);
@@ -239,6 +254,16 @@ public final class SimulateCommand {
                 "VIOLATED  %d times: %s; first by %s%n",
                 found.count(), property, found.first().replay()));
         return violated.isEmpty() ? 0 : 1;
+    }
+
+    private int countCosts() {
+        try {
+            ScaleRun.print(firstSeed, hostCounts, out, System.err);
+            return 0;
+        } catch (final SimViolation violation) {
+            out.println("VIOLATED  " + violation.getMessage());
+            return 1;
+        }
     }
 
     private int runProcesses() throws IOException {

@@ -54,7 +54,9 @@ public final class SimTcp {
     private final Map<Ends, SimRoute> routes = new HashMap<>();
     private long frameCount;
     private long endedByNodes;
-    private boolean isWide;
+    /** 0 until {@link #widen} is called. */
+    private int fixedWindowBytes;
+
     private Function<String, FrameWatch> frameWatches = senderHost -> (source, offset) -> {};
 
     public SimTcp(final SimScheduler scheduler, final SimRandom random) {
@@ -164,7 +166,12 @@ public final class SimTcp {
      * would need many duty cycles. If these are long, the leader would be replaced, or a client would wait too long.
      */
     public void widen() {
-        isWide = true;
+        widen(WIDE_WINDOW_BYTES);
+    }
+
+    /** From now on, every new connection accepts this many bytes at once. */
+    public void widen(final int windowBytes) {
+        fixedWindowBytes = windowBytes;
     }
 
     /** A real socket always has room for a handshake, and nodes rely on that. */
@@ -172,7 +179,7 @@ public final class SimTcp {
         final int bytes = !SimSettings.isNode(clientHost) && random.happens(NARROW)
                 ? (int) random.between(LEAST_WINDOW_BYTES, NARROW_WINDOW_BYTES)
                 : WINDOW_BYTES;
-        return isWide ? WIDE_WINDOW_BYTES : bytes;
+        return fixedWindowBytes > 0 ? fixedWindowBytes : bytes;
     }
 
     private long latencyNs() {

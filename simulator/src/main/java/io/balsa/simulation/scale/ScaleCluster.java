@@ -1,0 +1,246 @@
+package io.balsa.simulation.scale;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import io.balsa.client.SteppedClients;
+import io.balsa.client.SteppedClients.SteppedGroups;
+import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.disk.SimDisk;
+import io.balsa.network.PeerMessage;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.ReplicaView;
+import io.balsa.node.ThreadingMode;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimScheduler;
+import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.settings.SimSettings;
+import io.balsa.simulation.tcp.SimProgram;
+import io.balsa.simulation.tcp.SimTcp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Hosts that all announce their addresses, their groups, and a client that knows only host 1. Threading: one thread. */
+final class ScaleCluster {
+    private static final String CLIENT = "client";
+    private static final int PATIENCE_MS = 20_000;
+    private static final int WINDOW_BYTES = 8 << 10;
+
+    /** With the default sizes of rings and segments, a hundred hosts would not fit into the simulator's memory. */
+    private static final int SMALL_BYTES = 256 << 10;
+
+    private final SimScheduler scheduler = new SimScheduler();
+    private final Map<Integer, ScaleHost> hosts = new TreeMap<>();
+    private final Map<Integer, SimDisk> disks = new TreeMap<>();
+    private final List<List<Integer>> groups = new ArrayList<>();
+    private final Long2LongCounterMap sentByType = new Long2LongCounterMap(0);
+    private final List<CompletableFuture<?>> calls = new ArrayList<>();
+    private final SimProgram program = new SimProgram(scheduler, this::serveClient);
+    private final int listedHosts;
+    private final SimRandom random;
+    private final SimTcp tcp;
+    private final SteppedGroups client;
+    private long clientMessages;
+
+    /** Starts the hosts that the setting {@code members} lists. */
+    ScaleCluster(final long seed, final int listedHosts) {
+        this.listedHosts = listedHosts;
+        random = SimRandom.of(seed, "hosts", 0);
+        tcp = new SimTcp(scheduler, random);
+        tcp.widen(WINDOW_BYTES);
+        final UnsafeBuffer frame = new UnsafeBuffer();
+        tcp.watch(sender -> (source, offset) -> {
+            frame.wrap(source);
+            if (sender.equals(CLIENT)) {
+                clientMessages++;
+            } else if (offset + PeerMessage.MIN_LENGTH <= source.limit()
+                    && PeerMessage.schemaId(frame, offset) == MessageHeaderDecoder.SCHEMA_ID) {
+                sentByType.incrementAndGet(PeerMessage.templateId(frame, offset));
+            }
+        });
+        IntStream.rangeClosed(1, listedHosts).forEach(this::start);
+        client = SteppedClients.groups(
+                ClientConfig.builder().members(member(1).clientAddress()).build(),
+                scheduler::nowNs,
+                tcp.join(CLIENT, program));
+        giveClientATurn();
+    }
+
+    /** Like a host, the client handles in one cycle all that has arrived. */
+    private void giveClientATurn() {
+        program.pause(false);
+        program.pause(true);
+        scheduler.after(ScaleHost.CYCLE_NS, this::giveClientATurn);
+    }
+
+    private void serveClient() {
+        if (!client.work().getAsBoolean()) {
+            program.end();
+        }
+    }
+
+    private static Member member(final int id) {
+        return new Member(id, SimSettings.hostOf(id), 7_000, 8_000);
+    }
+
+    void start(final int id) {
+        final NodeConfig config = NodeConfig.builder()
+                .clusterId(SimSettings.CLUSTER_ID)
+                .nodeId(id)
+                .members(IntStream.rangeClosed(1, listedHosts)
+                        .mapToObj(ScaleCluster::member)
+                        .toArray(Member[]::new))
+                .advertise(member(id).address())
+                .dataDirectory(SimSettings.directoryOf(id))
+                .threadingMode(ThreadingMode.INVOKER)
+                .set(NodeSetting.APPLY_THREAD, 0)
+                .set(NodeSetting.MAX_COMMAND_BYTES, 4 << 10)
+                .set(NodeSetting.MAX_RESPONSE_BYTES, 4 << 10)
+                .set(NodeSetting.SEGMENT_BYTES, 2 * SMALL_BYTES)
+                .set(NodeSetting.APPEND_BUFFER_BYTES, SMALL_BYTES)
+                .set(NodeSetting.INGRESS_RING_BYTES, SMALL_BYTES)
+                .set(NodeSetting.EGRESS_RING_BYTES, SMALL_BYTES)
+                .build();
+        tcp.leave(SimSettings.hostOf(id));
+        hosts.put(id, new ScaleHost(config, disks.computeIfAbsent(id, any -> new SimDisk()), scheduler, tcp, random));
+    }
+
+    void cutPower(final int id) {
+        disks.put(id, host(id).cutPower());
+        hosts.remove(id);
+    }
+
+    /** Cuts the power of all hosts, and starts them again. */
+    void restart() {
+        List.copyOf(hosts.keySet()).forEach(this::cutPower);
+        disks.keySet().forEach(id -> tcp.leave(SimSettings.hostOf(id)));
+        List.copyOf(disks.keySet()).forEach(this::start);
+    }
+
+    ScaleHost host(final int id) {
+        return Objects.requireNonNull(hosts.get(id));
+    }
+
+    /** Begins to create the next group; see {@link #awaitCalls}. */
+    void create(final int... hostIds) {
+        for (final int id : hostIds) {
+            calls.add(host(id).agents().host().create(groups.size(), hostIds));
+        }
+        groups.add(IntStream.of(hostIds).sorted().boxed().toList());
+    }
+
+    /** Sends a command; see {@link #awaitCalls}. */
+    void submit(final int groupId, final byte[] command) {
+        calls.add(client.client().group(groupId).commandAsync(command));
+    }
+
+    /** Stops the client for good, so that it wakes no group. */
+    void stopClient() {
+        program.end();
+        tcp.leave(CLIENT);
+    }
+
+    /** Waits until all calls have succeeded. Like the other waits, returns the simulated milliseconds. */
+    int awaitCalls() {
+        final CompletableFuture<Void> all = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new));
+        calls.clear();
+        final int ms = await("every call is answered", all::isDone);
+        all.join();
+        return ms;
+    }
+
+    int awaitLeaders() {
+        return await("every group finds a leader", () -> IntStream.range(0, groups.size())
+                .allMatch(id -> leaderOf(id) != 0));
+    }
+
+    void awaitConnections() {
+        await("all hosts connect", () -> hosts.values().stream()
+                .allMatch(host -> host.connections() == hosts.size() - 1));
+    }
+
+    private int await(final String property, final BooleanSupplier holds) {
+        int ms = 0;
+        for (; !holds.getAsBoolean(); ms++) {
+            SimViolation.require(ms < PATIENCE_MS, property, "not in time: hosts=%d, ms=%d", hosts.size(), ms);
+            passMs(1);
+        }
+        return ms;
+    }
+
+    void passMs(final long ms) {
+        passNs(TimeUnit.MILLISECONDS.toNanos(ms));
+    }
+
+    void passNs(final long ns) {
+        scheduler.runUntil(scheduler.nowNs() + ns);
+    }
+
+    /** Returns the running host that leads a group and has applied its whole log, or 0. */
+    int leaderOf(final int groupId) {
+        for (final int id : groups.get(groupId)) {
+            final ReplicaView replica =
+                    hosts.containsKey(id) ? host(id).agents().replica(groupId) : null;
+            if (replica != null
+                    && replica.raft().leaderId() == id
+                    && replica.appliedIndex() == replica.raft().lastIndex()) {
+                return id;
+            }
+        }
+        return 0;
+    }
+
+    /** Adds up a number of each running host. */
+    long sum(final ToLongFunction<ScaleHost> number) {
+        return hosts.values().stream().mapToLong(number).sum();
+    }
+
+    /** Returns how many messages of a type the hosts have sent to each other. */
+    long sent(final int templateId) {
+        return sentByType.get(templateId);
+    }
+
+    long clientMessages() {
+        return clientMessages;
+    }
+
+    /** Returns where the voters and leaders are. A real survey blocks, and so cannot run in simulated time. */
+    HostSurvey survey() {
+        final List<HostStatus> reports = new ArrayList<>();
+        hosts.forEach((hostId, host) -> reports.add(new HostStatus(
+                hostId,
+                "",
+                0,
+                0,
+                0,
+                IntStream.of(host.agents().host().groups())
+                        .mapToObj(id -> new ReplicaReport(
+                                id,
+                                hostId,
+                                leaderOf(id),
+                                1,
+                                1,
+                                1,
+                                1,
+                                groups.get(id),
+                                List.of(),
+                                false,
+                                groups.get(id),
+                                ""))
+                        .toList())));
+        return new HostSurvey(reports, List.of());
+    }
+}
