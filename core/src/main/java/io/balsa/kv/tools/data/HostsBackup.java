@@ -1,5 +1,6 @@
 package io.balsa.kv.tools.data;
 
+import io.balsa.client.ClientException;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.disk.Disk;
@@ -51,12 +52,30 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
         before.silentHosts()
                 .forEach(host -> err.println("warning: a group that is only on this host is left out: " + host));
         final Set<Integer> groupIds = before.groups().keySet();
-        GroupSteps.run(groupIds, err, id -> copy.write(id, addressesOf(before, id), GroupSet.fileOf(folder, id)));
+        GroupSteps.run(groupIds, err, id -> copyGroup(id, before, GroupSet.fileOf(folder, id)));
         GroupSet.writeList(disk, folder, groupIds);
         final HostSurvey after = survey();
         // A host that has just gone may be the only one that knows of a split.
         return groupIds.containsAll(after.groups().keySet())
                 && after.hosts().keySet().containsAll(before.hosts().keySet());
+    }
+
+    /** Repeats a failed copy at the group's current hosts. Among thousands of groups, one is likely to move or to time out. */
+    private void copyGroup(final int groupId, final HostSurvey first, final Path file) {
+        HostSurvey survey = first;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                copy.write(groupId, addressesOf(survey, groupId), file);
+                return;
+            } catch (final ClusterException | ClientException e) {
+                if (attempt == ATTEMPTS || disk.exists(file)) {
+                    throw e;
+                }
+                err.println("trying group " + groupId + " again: " + e.getMessage());
+                final HostSurvey now = hosts.get();
+                survey = now.groups().containsKey(groupId) ? now : survey;
+            }
+        }
     }
 
     private HostSurvey survey() {

@@ -7,6 +7,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.disk.FileDisk;
+import io.balsa.kv.tools.ClusterException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class HostsBackupTest {
 
     private final Queue<Integer> copied = new ConcurrentLinkedQueue<>();
     private final AtomicInteger surveyCount = new AtomicInteger();
+    private final AtomicInteger failuresLeft = new AtomicInteger();
 
     @Test
     void shouldCopyTheParentAgainAfterASplit() {
@@ -44,12 +46,25 @@ class HostsBackupTest {
         assertThat(root).isEmptyDirectory();
     }
 
+    @Test
+    void shouldRepeatOnlyTheCopyThatHasFailed() {
+        failuresLeft.set(5);
+        assertThatThrownBy(() -> create(() -> survey(1, 0))).hasMessage("group 0: no answer");
+
+        create(() -> survey(3, 0));
+
+        assertThat(copied).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    private void copy(final int groupId, final String addresses, final Path file) {
+        if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
+            throw new ClusterException("no answer");
+        }
+        copied.add(groupId);
+    }
+
     private void create(final Supplier<HostSurvey> hosts) {
-        new HostsBackup(
-                        new FileDisk(),
-                        hosts,
-                        (id, addresses, file) -> copied.add(id),
-                        new PrintWriter(Writer.nullWriter()))
+        new HostsBackup(new FileDisk(), hosts, this::copy, new PrintWriter(Writer.nullWriter()))
                 .create(root.resolve("all"));
     }
 
