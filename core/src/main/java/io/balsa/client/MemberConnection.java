@@ -330,6 +330,10 @@ final class MemberConnection implements AutoCloseable {
 
     private void greet() throws IOException {
         phase = Phase.GREETING;
+        if (config.groupId() == ClientFrame.HOST && !problems.last().isEmpty()) {
+            // After a failure, no group waits for this handshake. So a slow host may take its time.
+            phaseEndsNs += config.requestTimeoutNs();
+        }
         wiring.encoder().hello(connection.sendBuffer(), wiring.cluster().id(), config.groupId());
         connection.flush();
     }
@@ -548,6 +552,7 @@ final class MemberConnection implements AutoCloseable {
             case LISTENING -> {
                 if (isPhaseOver()) {
                     search.onFruitless();
+                    widenSearch();
                     leave();
                 }
             }
@@ -561,6 +566,11 @@ final class MemberConnection implements AutoCloseable {
             wiring.encoder().ping(connection.sendBuffer(), nowNs);
             silence.onPing(nowNs);
         } else if (silence.isOver(nowNs)) {
+            if (config.groupId() == ClientFrame.HOST) {
+                // The host may only be overloaded. All groups now repeat their requests, which would keep it too slow
+                // for the same timeout.
+                silence.stretch(config.requestTimeoutNs() / 2, nowNs);
+            }
             fail("nothing received for " + TimeUnit.NANOSECONDS.toMillis(silence.silentNs(nowNs)) + " ms", nowNs);
         }
     }
@@ -582,13 +592,18 @@ final class MemberConnection implements AutoCloseable {
             lookup.onFailed(failed, nowNs);
         }
         note(String.valueOf(problem));
-        if (wantsLeader && connection instanceof ClientChannel channel) {
-            search.onHosts(channel.knownHosts());
-        }
+        widenSearch();
         final boolean wasUp = phase == Phase.UP;
         leave();
         if (wasUp) {
             listener.onLost();
+        }
+    }
+
+    /** The group may have moved to any host. */
+    private void widenSearch() {
+        if (wantsLeader && connection instanceof ClientChannel channel) {
+            search.onHosts(channel.knownHosts());
         }
     }
 

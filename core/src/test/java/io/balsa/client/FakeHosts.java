@@ -32,6 +32,11 @@ final class FakeHosts implements AutoCloseable {
     private final Int2ObjectHashMap<Group> groups = new Int2ObjectHashMap<>();
     private final GroupPumps pumps;
     private long nowNs;
+    private long nextCycleNs;
+
+    /** Time between two steps of the hosts. */
+    Duration cycle = Duration.ZERO;
+
     final GroupClient client;
 
     /** Starts hosts 1 to 3. The client's settings name only host 1. */
@@ -76,6 +81,10 @@ final class FakeHosts implements AutoCloseable {
     void step() {
         nowNs += 200_000;
         pumps.work();
+        if (nowNs < nextCycleNs) {
+            return;
+        }
+        nextCycleNs = nowNs + cycle.toNanos();
         for (int i = 0; i < hosts.size(); i++) {
             hosts.get(i).step();
         }
@@ -158,6 +167,11 @@ final class FakeHosts implements AutoCloseable {
                     selector, () -> {}, FakeNode.config(id, addresses).build(), ingress, egress, reply -> {});
             gateway.removeGroup(0);
             gateway.doWork(nowNs);
+        }
+
+        /** Makes a replica report no leader, like one that is no longer a member. */
+        void forgetLeader(final int group) {
+            replies.get(group).leaderChanged(0, false);
         }
 
         private void update(final Group group) {

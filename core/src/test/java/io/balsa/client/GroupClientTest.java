@@ -52,6 +52,16 @@ class GroupClientTest {
     }
 
     @Test
+    void shouldFindAGroupWhenTheOnlyConfiguredHostHasAStaleReplica() {
+        final FakeHosts.Group group = hosts.place(7, 3, 1, 3);
+        hosts.host(1).forgetLeader(7);
+
+        hosts.await(commands(7, 1, 10));
+
+        assertThat(group.lastSequence).isOne();
+    }
+
+    @Test
     void shouldRefuseAnUnknownGroupUntilItExists() {
         final BalsaClient group = hosts.client.group(9);
         for (final CompletableFuture<byte[]> answer : List.of(
@@ -106,6 +116,22 @@ class GroupClientTest {
         hosts.place(1, 2, 1, 2, 3);
         undecided.decision = SessionGuard.Decision.YES;
         stuck.forEach(hosts::await);
+    }
+
+    @Test
+    void shouldAdaptToAHostThatIsSlowerThanTheTimeoutsOfAConnection() {
+        hosts.place(1, 1, 1);
+        // Just below the time that a gateway allows for the hello.
+        hosts.cycle = Duration.ofMillis(1900);
+        final List<CompletableFuture<byte[]>> results = new ArrayList<>();
+
+        for (int i = 0; i < 8; i++) {
+            results.add(hosts.client.group(1).queryAsync(new byte[1]));
+            hosts.runFor(Duration.ofSeconds(6));
+        }
+
+        assertThat(results.subList(6, 8))
+                .allSatisfy(result -> assertThat(result).isCompleted());
     }
 
     @Test

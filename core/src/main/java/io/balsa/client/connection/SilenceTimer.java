@@ -12,8 +12,12 @@ package io.balsa.client.connection;
  * <p>Threading: one owner.
  */
 public final class SilenceTimer {
+    private static final long STRETCH_NS = 60_000_000_000L;
+
     private final long pingIntervalNs;
-    private final long timeoutNs;
+    private final long usualTimeoutNs;
+    private long timeoutNs;
+    private long stretchedNs;
     private long receivedNs;
     private long sentNs;
     private boolean isPinging;
@@ -24,7 +28,14 @@ public final class SilenceTimer {
     /** @param timeoutNs longest time from a ping to the next received byte */
     public SilenceTimer(final long pingIntervalNs, final long timeoutNs) {
         this.pingIntervalNs = pingIntervalNs;
+        usualTimeoutNs = timeoutNs;
         this.timeoutNs = timeoutNs;
+    }
+
+    /** Doubles the timeout for the next minute, up to a limit. */
+    public void stretch(final long mostNs, final long nowNs) {
+        timeoutNs = Math.max(usualTimeoutNs, Math.min(2 * timeoutNs, mostNs));
+        stretchedNs = nowNs;
     }
 
     public void onReceived(final long nowNs) {
@@ -56,6 +67,7 @@ public final class SilenceTimer {
     public void onPing(final long nowNs) {
         isPinging = true;
         pingedNs = nowNs;
+        timeoutNs = nowNs - stretchedNs < STRETCH_NS ? timeoutNs : usualTimeoutNs;
     }
 
     /** Returns whether to send a ping. */

@@ -213,8 +213,10 @@ public final class BalancePlan {
                 leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(successors);
                 steps.add(BalanceStep.lead(groupId, fromId, leaderId));
             }
-            steps.add(
-                    new BalanceStep(toId, HostCall.of(HostCall.Operation.JOIN, groupId, 1, group.now.firstMembers())));
+            if (!isOn(toId, group.replicas)) {
+                steps.add(new BalanceStep(
+                        toId, HostCall.of(HostCall.Operation.JOIN, groupId, 1, group.now.firstMembers())));
+            }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);
             voters.add(toId);
