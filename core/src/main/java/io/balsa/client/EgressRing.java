@@ -234,6 +234,16 @@ public final class EgressRing {
         return count + read + (Rings.isAtBeginning(ring) ? ring.read(reader, limit - read) : 0);
     }
 
+    /**
+     * Makes the next poll report the leader of this group again. Only for the thread that polls.
+     *
+     * @hidden a host calls this when it opens a group to clients
+     */
+    public void repeatLeader() {
+        polledLeader = 0;
+        changedViews.add(this);
+    }
+
     private int pollLeader(final EgressHandler handler) {
         final long current = leader;
         if (current == polledLeader) {

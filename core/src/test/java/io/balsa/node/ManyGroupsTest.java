@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What must not grow with the number of groups. */
 @Thorough
@@ -37,6 +38,20 @@ class ManyGroupsTest extends CountingHosts {
 
         assertThat(Allocation.leastBytesPerRound(Allocation.ofCommitThreads(), round))
                 .isZero();
+    }
+
+    /** With many creations at once, a replica learns its leader several cycles before the client port learns of the group. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldServeGroupsThatElectedTheirLeaderWhileOthersWereCreated(final int loops) {
+        start(1, config -> config.set(NodeSetting.HOST_LOOPS, loops)
+                .set(NodeSetting.TICK_MS, 1)
+                .set(NodeSetting.HEARTBEAT_TICKS, 1)
+                .set(NodeSetting.ELECTION_TICKS, 5));
+
+        hosts.create(IntStream.range(0, 2_000), 1);
+
+        assertThat(addToAll(1)).hasSize(2_000).containsOnly(1L);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.balsa.node.host;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ServedGroup;
-import io.balsa.consensus.Raft;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.network.Transport;
@@ -141,12 +140,7 @@ final class GroupLoop implements Chores, Executor {
                 lock);
         port.addGroup(new ServedGroup(group.id, loop.ingress().forGroup(group.id), front, front, front::isMember));
         // The port has ignored what the replica reported before.
-        execute(() -> {
-            final Raft raft = replica.parts().raft();
-            if (group.isRunning() && raft.leaderId() != 0) {
-                replies.leaderChanged(raft.leaderId(), raft.isLeader());
-            }
-        });
+        replies.repeatLeader();
     }
 
     /** Stops the replica of a group, if it runs. The future completes when no other thread uses its state machine. */

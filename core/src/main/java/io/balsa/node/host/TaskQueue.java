@@ -11,7 +11,7 @@ import org.agrona.concurrent.Agent;
  * <p>Threading: any thread may add tasks.
  */
 final class TaskQueue implements Executor, Agent {
-    private static final int TASKS_PER_CYCLE = 32;
+    private static final int TASKS_PER_CYCLE = 128;
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Runnable wake;
