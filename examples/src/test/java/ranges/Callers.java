@@ -3,6 +3,7 @@ package ranges;
 import io.balsa.client.ClientException;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.simulation.safety.Operation.Kind;
+import io.balsa.testing.Background;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +29,7 @@ final class Callers implements AutoCloseable {
         this.client = client;
         this.keyCount = keyCount;
         threads = IntStream.range(0, THREADS)
-                .mapToObj(caller -> CompletableFuture.runAsync(() -> run(caller), task -> new Thread(task).start()))
+                .mapToObj(caller -> Background.run(() -> run(caller)))
                 .toList();
     }
 

@@ -266,7 +266,12 @@ public final class IngressRing {
      *
      * @hidden only the host uses it
      */
-    public boolean deliver(final IngressHandler handler, final int type, final DirectBuffer buffer, final int offset, final int length) {
+    public boolean deliver(
+            final IngressHandler handler,
+            final int type,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
         return reader.handOver(handler, type, buffer, offset, length);
     }
 
@@ -317,9 +322,13 @@ public final class IngressRing {
         public Action onMessage(final int type, final MutableDirectBuffer buffer, final int index, final int length) {
             final boolean isTaken = router == null
                     ? handOver(Objects.requireNonNull(handler), type, buffer, index, length)
-                    : router.onRecord(Rings.groupOf(type, buffer, index, length),
+                    : router.onRecord(
+                            Rings.groupOf(type, buffer, index, length),
                             buffer.getLong(index + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN),
-                            Rings.typeOf(type), buffer, index, Rings.lengthOf(type, length));
+                            Rings.typeOf(type),
+                            buffer,
+                            index,
+                            Rings.lengthOf(type, length));
             if (!isTaken) {
                 return Action.ABORT;
             }
@@ -327,7 +336,12 @@ public final class IngressRing {
             return Action.CONTINUE;
         }
 
-        private boolean handOver(final IngressHandler target, final int type, final DirectBuffer buffer, final int index, final int length) {
+        private boolean handOver(
+                final IngressHandler target,
+                final int type,
+                final DirectBuffer buffer,
+                final int index,
+                final int length) {
             final long connectionId = buffer.getLong(index + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int bodyLength = length - BODY_OFFSET;
             if (type == COMMAND) {

@@ -8,4 +8,5 @@ import java.util.function.IntPredicate;
  * @param ingress takes the requests of the group; see {@link IngressRing#forGroup}
  * @param isMember returns whether a host is a member of the group now
  */
-public record ServedGroup(int groupId, IngressRing ingress, StatusSource status, SessionGuard guard, IntPredicate isMember) {}
+public record ServedGroup(
+        int groupId, IngressRing ingress, StatusSource status, SessionGuard guard, IntPredicate isMember) {}

@@ -18,6 +18,7 @@ import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.cluster.ClusterProgram;
+import io.balsa.testing.Background;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
 import java.io.ByteArrayOutputStream;
@@ -85,14 +86,14 @@ class HostAdminTest extends CountingHosts {
         start(3, settings -> settings.adminUsers("*"));
         admin().create(0, GROUPS, 1, 2, 3);
         final AtomicBoolean isLoaded = new AtomicBoolean(true);
-        final CompletableFuture<Void> load = inThread(() -> count(isLoaded));
+        final CompletableFuture<Void> load = Background.run(() -> count(isLoaded));
         try {
             addHost(4);
             assertThatThrownBy(
                             () -> admin().balance(line -> Thread.currentThread().interrupt()))
                     .hasMessageContaining("interrupted");
             assertThat(Thread.interrupted()).isTrue();
-            final CompletableFuture<Void> second = inThread(() -> admin().balance(System.out::println));
+            final CompletableFuture<Void> second = Background.run(() -> admin().balance(System.out::println));
             admin().balance(System.out::println);
             TestHosts.await(second);
             assertThat(replicaCounts()).containsExactly(9, 9, 9, 9);
@@ -200,10 +201,6 @@ class HostAdminTest extends CountingHosts {
         return admin().survey().hosts().values().stream()
                 .map(host -> host.replicas().size())
                 .toList();
-    }
-
-    private static CompletableFuture<Void> inThread(final Runnable work) {
-        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
     }
 
     private ClientConfig config() {

@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.monitoring.TimeHistogram;
-import io.balsa.etcd.call.Status;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 

@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvStateMachine;
@@ -12,7 +13,6 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.RaftNode;
-import io.balsa.etcd.call.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

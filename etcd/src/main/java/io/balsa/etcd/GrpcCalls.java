@@ -1,11 +1,11 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.grpc.GrpcStream;
 import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.BinaryReader;
 import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.InvalidMessageException;
-import io.balsa.etcd.call.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvCompare;
 import io.balsa.kv.KvCompare.Property;
@@ -16,7 +17,6 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLockKeys;
-import io.balsa.etcd.call.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;

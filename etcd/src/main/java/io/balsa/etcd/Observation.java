@@ -2,11 +2,11 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.LockMessages.LeaderRequest;
 import io.balsa.etcd.LockMessages.LeaderResponse;
+import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.protocol.KvLockKeys;
-import io.balsa.etcd.call.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

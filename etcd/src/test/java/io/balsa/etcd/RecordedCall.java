@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.CallMemory;
 import io.balsa.etcd.memory.MessageMemory;
-import io.balsa.etcd.call.Status;
 import java.util.List;
 import java.util.Vector;
 import java.util.concurrent.CompletableFuture;

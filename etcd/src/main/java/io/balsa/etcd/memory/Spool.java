@@ -1,7 +1,7 @@
 package io.balsa.etcd.memory;
 
-import io.balsa.statemachine.StateMemory;
 import io.balsa.etcd.call.Status;
+import io.balsa.statemachine.StateMemory;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -5,8 +5,8 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.memory.Spool;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
