@@ -84,9 +84,11 @@ final class Collector {
         final boolean isFull = !writer.whyNoRoom().isEmpty();
         if (phase == Phase.IDLE) {
             measure();
+            noteLateCompactions();
             if (isFull ? !wasFull || nowNs - startNs > FULL_WAIT_NS : isDue()) {
                 // On a full disk, free only the first segment, which needs the fewest copies.
                 horizon = log.firstIndexWithin(isFull ? fileBytes - 1 : fileBytes / 2, log.lastIndex());
+                asked.clear();
                 startNs = nowNs;
                 wasFull = isFull;
                 enter(horizon > log.firstIndex() ? Phase.ASK : Phase.IDLE);
@@ -99,7 +101,6 @@ final class Collector {
                     || nowNs - startNs > (isFull ? FULL_WAIT_NS : WAIT_NS)
                     || writer.writtenBytes() - writtenBytes > budgetBytes / 2) {
                 enter(!wasFull || doCopiesFit() ? Phase.COPY : Phase.IDLE);
-                asked.clear();
                 copiedBytes = 0;
             }
         }
@@ -122,6 +123,18 @@ final class Collector {
             final long affordable = Math.min(config.budgetBytes(), bytes / SLACK + freeBytes.getAsLong() / SLACK);
             budgetBytes = Math.max(affordable, 2L * config.log().segmentBytes());
         }
+    }
+
+    /** If all groups that missed the last round have compacted since, they were only slow. The next round need not copy them again. */
+    private void noteLateCompactions() {
+        while (!asked.isEmpty() && hasCompacted(asked.element())) {
+            asked.remove();
+            copiedBytes = asked.isEmpty() ? 0 : copiedBytes;
+        }
+    }
+
+    private static boolean hasCompacted(final StoredGroup group) {
+        return group.baseIndex >= Math.min(group.unwantedIndex, group.lastIndex);
     }
 
     private boolean isDue() {

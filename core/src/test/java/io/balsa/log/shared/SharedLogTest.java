@@ -93,6 +93,26 @@ class SharedLogTest {
     }
 
     @Test
+    void shouldReturnToItsBudgetWhenAGroupCompactsAfterItsEntriesWereCopied() {
+        for (int entries = 150; entries <= 450; entries += 50) {
+            try (TestLog log = new TestLog(new SimDisk())) {
+                final ReplicaLog late = log.shared.create(1, MEMBERS).log();
+                for (int i = 0; i < entries; i++) {
+                    append(late, 1, TEXT);
+                    log.run(1);
+                }
+
+                for (int i = 0; i < 20; i++) {
+                    log.run(20);
+                    late.compactPrefix(late.unwantedIndex() + 1);
+                }
+
+                assertThat(late.usage().segments()).as("entries=%d", entries).isLessThanOrEqualTo(4);
+            }
+        }
+    }
+
+    @Test
     void shouldVoteOnAFullDiskAndFreeSpaceAfterASnapshot() {
         disk.limitTo(6 * SEGMENT_BYTES);
         try (TestLog log = new TestLog(disk)) {
