@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.balsa.etcd.ApiClient.Call;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.PutRequest;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -72,9 +73,17 @@ final class EtcdComparisonTest {
                 ApiClient other = new ApiClient(port)) {
             final WatchLog expectedEvents = WatchLog.start(etcd);
             final WatchLog events = WatchLog.start(other);
+            final Set<Long> compactions = new HashSet<>();
             long compacted = 0;
             for (int i = 0; i < count; i++) {
                 final Call<?, ?> call = calls.next();
+                if (call.request() instanceof HashKVRequest hash
+                        && hash.getRevision() < compacted
+                        && compactions.contains(hash.getRevision())) {
+                    // etcd 3.5 answers with the hash that an earlier compaction has left.
+                    assertThat(other.send(call)).contains("required revision has been compacted");
+                    continue;
+                }
                 final long wanted = call.request() instanceof CompactionRequest compaction
                         ? Math.max(compacted, compaction.getRevision())
                         : compacted;
@@ -82,6 +91,9 @@ final class EtcdComparisonTest {
                 events.expectCompactionTo(wanted);
                 final String expected = compare(etcd, other, call, "seed=" + seed + ", request=" + i);
                 compacted = ERROR_CODE.matcher(expected).find() ? compacted : wanted;
+                if (compacted > 0) {
+                    compactions.add(compacted);
+                }
                 final Matcher revision = REVISION.matcher(expected);
                 if (revision.find()) {
                     calls.onRevision(Long.parseLong(revision.group(1)));
