@@ -77,10 +77,8 @@ final class EtcdComparisonTest {
             long compacted = 0;
             for (int i = 0; i < count; i++) {
                 final Call<?, ?> call = calls.next();
-                if (call.request() instanceof HashKVRequest hash
-                        && hash.getRevision() < compacted
-                        && compactions.contains(hash.getRevision())) {
-                    // etcd 3.5 answers with the hash that an earlier compaction has left.
+                if (call.request() instanceof HashKVRequest hash && compactions.contains(hash.getRevision())) {
+                    // etcd 3.5 answers with the hash that the compaction has left. Balsa refuses, as etcd 3.4 does.
                     assertThat(other.send(call)).contains("required revision has been compacted");
                     continue;
                 }
