@@ -4,6 +4,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.simulation.SimRandom;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Damages one of the files that a node reads: log, marker, hard state, identity, marks or snapshots. */
@@ -20,7 +21,7 @@ public final class DiskRot {
 
     /** Flips a bit in the used part of a file. Returns a description, or null if there was nothing to damage. */
     public static @Nullable DamagedFile flipBit(final SimDisk disk, final Path dataDirectory, final SimRandom random) {
-        final Path file = choose(disk, random, List.of());
+        final Path file = choose(disk, random, any -> any.startsWith(dataDirectory));
         final byte[] content = file == null ? new byte[0] : disk.contentOf(file);
         int end = content.length;
         while (end > 0 && content[end - 1] == 0) {
@@ -37,7 +38,7 @@ public final class DiskRot {
 
     /** Makes a page of a file unreadable. Returns a description, or null if there was none. */
     public static @Nullable DamagedFile wearOut(final SimDisk disk, final Path dataDirectory, final SimRandom random) {
-        final Path file = choose(disk, random, List.of());
+        final Path file = choose(disk, random, any -> any.startsWith(dataDirectory));
         final int length = file == null ? 0 : disk.contentOf(file).length;
         if (file == null || length == 0) {
             return null;
@@ -50,7 +51,7 @@ public final class DiskRot {
 
     /** Deletes a file. Returns a description, or null if there was none. */
     public static @Nullable DamagedFile loseFile(final SimDisk disk, final Path dataDirectory, final SimRandom random) {
-        final Path file = choose(disk, random, List.of());
+        final Path file = choose(disk, random, any -> any.startsWith(dataDirectory));
         if (file == null) {
             return null;
         }
@@ -61,14 +62,12 @@ public final class DiskRot {
 
     /** Returns a file whose current content may replace a newer version later, or null if there is none. */
     public static @Nullable Path chooseToKeep(final SimDisk disk, final SimRandom random) {
-        return choose(disk, random, PROMISES);
+        return choose(disk, random, file -> PROMISES.stream().noneMatch(file::endsWith));
     }
 
-    private static @Nullable Path choose(final SimDisk disk, final SimRandom random, final List<String> spared) {
+    private static @Nullable Path choose(final SimDisk disk, final SimRandom random, final Predicate<Path> isWanted) {
         final List<Path> files = disk.files().stream()
-                .filter(file -> !file.endsWith(LOCK)
-                        && !file.toString().contains(REMOVED)
-                        && spared.stream().noneMatch(file::endsWith))
+                .filter(file -> !file.endsWith(LOCK) && !file.toString().contains(REMOVED) && isWanted.test(file))
                 .toList();
         return files.isEmpty() ? null : files.get(random.below(files.size()));
     }

@@ -51,7 +51,8 @@ final class HostLoss {
         victim = machine;
         machine.cutPower(Survival.ALL, 0);
         groups.all().forEach(group -> group.on(machine.nodeId()).onDestroyed());
-        final Path directory = SimSettings.directoryOf(machine.nodeId());
+        // The groups have many more files than the shared log.
+        final Path directory = SimSettings.directoryOf(machine.nodeId()).resolve(random.happens(0.7) ? "loops" : "");
         switch (fault.kind()) {
             case BIT_ROT -> DiskRot.flipBit(machine.disk(), directory, random);
             case WORN_PAGE -> DiskRot.wearOut(machine.disk(), directory, random);

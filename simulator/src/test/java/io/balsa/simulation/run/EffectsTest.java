@@ -53,8 +53,10 @@ class EffectsTest {
         run("overload", 3, 4, 16, 23);
         run("repair", 17);
         run("restart", 3, 17);
-        run("retire", 4, 7);
-        run("state", 1, 2);
+        run("retire", 2, 4, 7);
+        run("salvage", 4, 6);
+        run("splits", 1);
+        run("state", 1, 2, 3, 4);
         run("storm", 8, 9, 13, 14, 16, 18, 19);
         run("upgrade", 5, 7);
     }
