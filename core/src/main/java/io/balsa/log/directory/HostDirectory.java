@@ -17,6 +17,7 @@ import org.agrona.CloseHelper;
  *   loops/N/log/      the shared log of loop N: manifest and segments, see {@link io.balsa.log.shared}
  *   loops/N/damaged-n/  the log before repair number n
  *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has one of them
+ *   groups/ID.lost-n/  such a folder that the log did not know when the group was joined; never read, and may be deleted
  * </pre>
  *
  * <p>Threading: one owner. Errors: {@link StorageException} with one line that says what to do.

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
@@ -22,6 +23,7 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -240,7 +242,14 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /** @param store adds the group to the log; runs on the loop */
     private CompletableFuture<Void> add(final HostedGroup group, final Supplier<ReplicaStorage> store) {
-        return CompletableFuture.runAsync(() -> createMachine(group), worker)
+        return CompletableFuture.runAsync(
+                        () -> {
+                            if (group.split == null) {
+                                setAside(group.loop.log().directoryOf(group.id));
+                            }
+                            createMachine(group);
+                        },
+                        worker)
                 .thenComposeAsync(
                         none -> {
                             checkRoom(group.loop, group.id);
@@ -248,6 +257,23 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         },
                         group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop);
+    }
+
+    /** An empty replica must not adopt the folder of a group that a repair has lost. That folder may be a last copy, so it is kept. */
+    private void setAside(final Path folder) {
+        final Disk disk = host.environment().disk();
+        Path free = folder;
+        for (int number = 1; disk.exists(free); number++) {
+            free = folder.resolveSibling(folder.getFileName() + ".lost-" + number);
+        }
+        try {
+            if (!free.equals(folder)) {
+                disk.rename(folder, free);
+                disk.syncWayTo(free);
+            }
+        } catch (final IOException e) {
+            throw StorageException.of("the old folder of a group cannot be renamed", folder, e);
+        }
     }
 
     private CompletableFuture<Void> open(final HostedGroup group, final ReplicaStorage storage) {

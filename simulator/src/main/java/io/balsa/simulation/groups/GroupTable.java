@@ -19,7 +19,7 @@ final class GroupTable {
     GroupTable(final SimCluster cluster) {
         this.cluster = cluster;
         for (int id = 0; id < RangeMachine.FIRST_GROUPS; id++) {
-            groups.put(id, new SimGroup(id, null, cluster));
+            groups.put(id, new SimGroup(id, null, 0, cluster));
         }
     }
 
@@ -49,7 +49,7 @@ final class GroupTable {
     void onSplit(final int hostId, final int parentId, final int childId, final long index) {
         cluster.moments().on(Moment.SPLITTING, hostId);
         if (!groups.containsKey(childId)) {
-            groups.put(childId, new SimGroup(childId, get(parentId), cluster));
+            groups.put(childId, new SimGroup(childId, get(parentId), index, cluster));
             cluster.checkers(childId).committed().beginAfter(index);
             cluster.effects().on(Effect.GROUP_SPLIT);
         }

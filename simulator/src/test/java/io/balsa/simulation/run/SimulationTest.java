@@ -73,7 +73,8 @@ class SimulationTest {
         "5307, retire, 5",
         "1001, storm, 3",
         "101, overload, 3",
-        "1276287990, loss, 3"
+        "1276287990, loss, 3",
+        "46, salvage, 4"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
