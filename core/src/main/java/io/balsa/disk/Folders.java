@@ -45,6 +45,16 @@ public final class Folders {
         }
     }
 
+    /** Appends the lowest number from 1 to {@code prefix} that gives an unused name. */
+    public static Path freeName(final Disk disk, final Path prefix) {
+        for (int number = 1; ; number++) {
+            final Path path = prefix.resolveSibling(prefix.getFileName() + Integer.toString(number));
+            if (!disk.isTaken(path)) {
+                return path;
+            }
+        }
+    }
+
     /** Durably copies a folder with its content, if it exists. */
     public static void copy(final Disk disk, final Path from, final Path to, final LongConsumer progress)
             throws IOException {

@@ -88,10 +88,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
 
     /** Switches to the complete, repaired log. Returns the new folder of the damaged one. */
     public Path useRepairedLog(final int loop) throws IOException {
-        Path damaged = logOf(loop);
-        for (int number = 1; disk.exists(damaged); number++) {
-            damaged = logOf(loop).resolveSibling(LogRepair.DAMAGED + number);
-        }
+        final Path damaged = Folders.freeName(disk, logOf(loop).resolveSibling(LogRepair.DAMAGED));
         disk.rename(logOf(loop), damaged);
         finishRepairs();
         return damaged;

@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.StoredRecord;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.disk.WholeFile;
@@ -260,11 +261,7 @@ public final class LogRepair {
     }
 
     private Path nextRemovedDirectory() {
-        int number = 1;
-        while (disk.exists(directory.resolve(DAMAGED + number))) {
-            number++;
-        }
-        return directory.resolve(DAMAGED + number);
+        return Folders.freeName(disk, directory.resolve(DAMAGED));
     }
 
     private Path makeRemovedDirectory() throws IOException {
