@@ -11,9 +11,12 @@ import io.balsa.client.GroupClient;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.Folders;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Group 0 starts with 100 coins, and splits. */
@@ -42,6 +46,7 @@ class SplitTest {
     private TestHosts hosts;
     private GroupClient client;
     private int snapshotEntries = 100_000;
+    private volatile boolean writesParts = true;
 
     @AfterEach
     void close() {
@@ -56,7 +61,7 @@ class SplitTest {
         assertThat(countOf(send(0, Kind.SPLIT_WITH_TIMERS, 1))).isEqualTo(50);
 
         assertThat(hosts.host(1).groups()).containsExactly(0, 1);
-        await("the timers", () -> coins(0) == 1050 && coins(1) == 2050);
+        Spin.until(() -> coins(0) == 1050 && coins(1) == 2050);
         for (final int id : new int[] {-1, 0, 1}) {
             assertThatThrownBy(() -> await(send(0, Kind.SPLIT, id))).hasMessageContaining("used before");
         }
@@ -73,7 +78,7 @@ class SplitTest {
         final CompletableFuture<byte[]> before = send(0, Kind.ADD, 20);
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
         final CompletableFuture<byte[]> after = send(0, Kind.ADD, 1);
-        await("the split", () -> Files.exists(directory.resolve("host-1/groups/1")));
+        Spin.until(() -> Files.exists(directory.resolve("host-1/groups/1")));
         assertThat(split).isNotDone();
 
         hosts.kill(1);
@@ -112,7 +117,7 @@ class SplitTest {
 
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
 
-        await("a warning", () -> !events.linesWith("another group has this id").isEmpty());
+        Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
         assertThat(coins(1)).isEqualTo(7);
         assertThat(split).isNotDone();
         client.group(1).close();
@@ -128,7 +133,7 @@ class SplitTest {
 
         final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
 
-        await("the failure", () -> hosts.host(1).group(0).failure() != null);
+        Spin.until(() -> hosts.host(1).group(0).failure() != null);
         assertThat(hosts.host(1).failure()).isNull();
         hosts.stop(1);
         hosts.start(1);
@@ -143,13 +148,13 @@ class SplitTest {
         hosts.stop(3);
         await(send(0, Kind.SPLIT, 1));
         await(send(1, Kind.SPLIT, 2));
-        await("the groups", () -> hosts.host(1).groups().length + hosts.host(2).groups().length == 6);
+        Spin.until(() -> hosts.host(1).groups().length + hosts.host(2).groups().length == 6);
         shortenLog(0, 1, 2);
         shortenLog(1, 1, 2);
 
         hosts.start(3);
 
-        await("the grandchild", () -> purse(3, 2) != null && purse(3, 2).coins == 25);
+        Spin.until(() -> purse(3, 2) != null && purse(3, 2).coins == 25);
         hosts.stop(1);
         assertThat(countOf(send(2, Kind.ADD, 1))).isEqualTo(26);
     }
@@ -161,7 +166,7 @@ class SplitTest {
         await(hosts.leader(0).transferLeadership(1));
         await(hosts.start(4).join(0, 1, 2, 3));
         await(send(0, Kind.SPLIT, 1));
-        await("the address", () -> hosts.host(1).hosts().size() == 4);
+        Spin.until(() -> hosts.host(1).hosts().size() == 4);
         final Membership joint = await(hosts.leader(0)
                 .changeMembership(MembershipChange.builder()
                         .addLearner(4)
@@ -174,7 +179,7 @@ class SplitTest {
         assertThat(countOf(send(2, Kind.ADD, 1))).isEqualTo(26);
         assertThat(joint.isJoint()).isTrue();
         assertThat(hosts.leader(2).status().membership()).isEqualTo(joint);
-        await("the learner", () -> purse(4, 2) != null && purse(4, 2).coins == 26);
+        Spin.until(() -> purse(4, 2) != null && purse(4, 2).coins == 26);
         assertThat(hosts.host(4).groups()).containsExactly(0, 2);
     }
 
@@ -194,26 +199,147 @@ class SplitTest {
         await(hosts.host(1).remove(1));
         shortenLog(0, 1);
         IntStream.of(2, 3).forEach(hosts::start);
-        await(
-                "empty replicas",
-                () -> hosts.host(2).groups().length + hosts.host(3).groups().length == 4);
+        Spin.until(() -> hosts.host(2).groups().length + hosts.host(3).groups().length == 4);
 
         final NodeStatus child = hosts.host(3).group(1).status();
         final long untilMs = child.uptimeMs() + 2_000;
-        await("several election timeouts", () -> child.uptimeMs() > untilMs);
+        Spin.until(() -> child.uptimeMs() > untilMs);
 
         assertThat(List.of(child.lastIndex(), child.term())).containsOnly(0L);
+    }
+
+    @Thorough
+    @ParameterizedTest(name = "joins: {0}, on disk: {1}")
+    @CsvSource({"2, false", "3, true"})
+    void shouldStartTheChildWhenJoinsOvertakeTheSplit(final int joins, final boolean isOnDisk) {
+        start(3, isOnDisk);
+        IntStream.rangeClosed(1, joins).forEach(id -> await(hosts.host(id).join(1, 1, 2, 3)));
+
+        assertThat(countOf(send(0, Kind.SPLIT, 1))).isEqualTo(50);
+
+        Spin.until(() -> IntStream.of(1, 2, 3).allMatch(id -> purse(id, 1) != null && purse(id, 1).coins == 50));
+        hosts.stop(3);
+        assertThat(List.of(coins(0), countOf(send(1, Kind.ADD, 1)))).containsExactly(50L, 51L);
+    }
+
+    @Thorough
+    @Test
+    void shouldLetAJoinedReplicaVoteWhenItsHostSkipsTheSplit() {
+        snapshotEntries = 4;
+        start(3, false);
+        await(hosts.host(3).join(1, 1, 2, 3));
+        splitWithoutHost3();
+        // This leader raises the loss mark of the joined replica, but cannot end it without host 1.
+        await(hosts.leader(1).transferLeadership(2));
+        hosts.stop(1);
+
+        hosts.start(3);
+
+        assertThat(countOf(send(1, Kind.ADD, 1))).isEqualTo(51);
+    }
+
+    @Thorough
+    @ParameterizedTest(name = "host {0}")
+    @ValueSource(ints = {3, 4})
+    void shouldMarkTheChildWhenAWipedHostRestartsBeforeTheSplit(final int hostId) throws IOException {
+        start(3, false);
+        if (hostId == 4) {
+            await(hosts.start(4).join(0, 1, 2, 3));
+            Spin.until(() ->
+                    IntStream.of(1, 2, 3).allMatch(id -> hosts.host(id).hosts().size() == 4));
+            await(hosts.leader(0)
+                    .changeMembership(MembershipChange.builder().addVoter(4).build()));
+        }
+        await(send(0, Kind.SPLIT, 1));
+        // Without other replicas of the child, no peer reports the loss or ends it.
+        for (final int id : IntStream.rangeClosed(1, hostId).toArray()) {
+            Spin.until(() -> hosts.host(id).groups().length == 2);
+            await(hosts.host(id).remove(1));
+        }
+        hosts.stop(hostId);
+        Folders.delete(new FileDisk(), directory.resolve("host-" + hostId));
+        writesParts = false;
+        await(hosts.start(hostId).join(0, 1, 2, 3));
+        Spin.until(() -> purse(hostId, 0).hasOpenPart && mayVote(hostId, 0));
+
+        hosts.stop(hostId);
+        final Path groups = directory.resolve("host-" + hostId + "/groups");
+        Files.createDirectories(groups.resolve("1/last-copy"));
+        writesParts = true;
+        hosts.start(hostId);
+
+        Spin.until(() -> hosts.host(hostId).groups().length == 2);
+        assertThat(mayVote(hostId, 1)).isFalse();
+        assertThat(groups.resolve("1.lost-1/last-copy")).exists();
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepBothPartsWhenTwoParentsChooseOneId() {
+        start(1, false);
+        await(send(0, Kind.SPLIT, 1));
+        await(send(1, Kind.ADD, 10));
+        await(send(0, Kind.SPLIT, 2));
+        final CompletableFuture<byte[]> second = send(1, Kind.SPLIT, 2);
+        Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(List.of(coins(0), coins(2))).containsExactly(25L, 25L);
+        assertThat(second).isNotDone();
+
+        client.group(2).close();
+        await(hosts.host(1).remove(2));
+        assertThat(countOf(second)).isEqualTo(30);
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(List.of(coins(0), coins(1), coins(2))).containsExactly(25L, 30L, 30L);
+
+        await(hosts.host(1).remove(2));
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(List.of(coins(0), coins(1))).containsExactly(25L, 30L);
+        assertThat(hosts.host(1).groups()).containsExactly(0, 1);
+    }
+
+    @Thorough
+    @Test
+    void shouldWarnWhenAnotherGroupHasTheIdOfASkippedSplit() {
+        snapshotEntries = 4;
+        start(3, false);
+        hosts.create(IntStream.of(1), 3);
+        await(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+        splitWithoutHost3();
+
+        hosts.start(3);
+
+        Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
+        await(send(0, Kind.SPLIT, 2));
+        Spin.until(() -> hosts.host(3).groups().length == 3);
+        Spin.until(() -> purse(3, 1).coins == 7 && purse(1, 1).coins == 50);
+    }
+
+    private void splitWithoutHost3() {
+        hosts.stop(3);
+        await(send(0, Kind.SPLIT, 1));
+        shortenLog(0, 1, 2);
+    }
+
+    private boolean mayVote(final int hostId, final int groupId) {
+        return hosts.host(hostId)
+                .find(groupId)
+                .replica()
+                .parts()
+                .raft()
+                .status()
+                .mayVote();
     }
 
     /** Sends commands until these hosts have deleted all earlier entries. */
     private void shortenLog(final int groupId, final int... hostIds) {
         final long index = hosts.leader(groupId).status().lastIndex();
-        await(
-                "a short log",
-                () -> countOf(send(groupId, Kind.ADD, 0)) > 0
-                        && IntStream.of(hostIds)
-                                .allMatch(id ->
-                                        hosts.host(id).group(groupId).status().firstIndex() > index + 1));
+        Spin.until(() -> countOf(send(groupId, Kind.ADD, 0)) > 0
+                && IntStream.of(hostIds)
+                        .allMatch(id -> hosts.host(id).group(groupId).status().firstIndex() > index + 1));
     }
 
     private void start(final int hostCount, final boolean isOnDisk) {
@@ -222,6 +348,7 @@ class SplitTest {
                 hostCount,
                 (hostId, groupId) -> {
                     final PurseMachine purse = new PurseMachine();
+                    purse.writesParts = writesParts;
                     purses.put(List.of(hostId, groupId), purse);
                     return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;
                 },

@@ -58,7 +58,10 @@ public interface ReplicaState {
         return false;
     }
 
-    /** Reads the highest index that each other member has reported, by node id. Damaged records are left out and reported. */
+    /**
+     * Reads the highest index that each other member has reported, by node id. Damaged records are left out and reported. Under its own id, a
+     * host stores the index up to which it may have carried out the group's splits.
+     */
     Map<Integer, Long> readPeers(Consumer<Path> onDamage);
 
     /** Stores the index of a member, after {@link #readPeers}. Unless the write is synced, a power cut may leave an earlier index. */

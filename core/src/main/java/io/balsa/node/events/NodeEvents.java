@@ -386,6 +386,10 @@ public final class NodeEvents {
                 cause);
     }
 
+    public static void childLeftOut(final int nodeId, final String reason) {
+        log(System.Logger.Level.WARNING, "host {0} must join the child of a split later: {1}", nodeId, reason);
+    }
+
     public static void closed(final int nodeId) {
         log(System.Logger.Level.INFO, "node {0} closed", nodeId);
     }

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
@@ -153,7 +154,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         try {
             createMachine(group);
             lastSteps.add(start(
-                    group, storage, openFolder(group, storage, storage.log().baseIndex())));
+                    group, storage, openFolder(group, storage, storage.log().baseIndex()), null));
         } catch (final RuntimeException e) {
             report(group, e);
         }
@@ -194,43 +195,62 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         if (!isJoin) {
             checkNew(loop.log(), groupId, members);
         }
-        return add(newGroup(groupId, members), () -> {
-            final ReplicaStorage storage = loop.log().create(groupId, members.voters());
-            if (isJoin && members.contains(nodeId) && storage.state().mustCatchUpTo() == 0) {
-                // This founder has lost its log. Without the mark, two such replicas could elect each other.
-                storage.state().writeLoss(1);
-            }
-            return storage;
-        });
+        return setAside(groupId)
+                .thenCompose(none -> add(newGroup(groupId, members), null, () -> {
+                    final ReplicaStorage storage = loop.log().create(groupId, members.voters());
+                    if (isJoin && members.contains(nodeId) && storage.state().mustCatchUpTo() == 0) {
+                        // This founder has lost its log. Without the mark, two such replicas could elect each other.
+                        storage.state().writeLoss(1);
+                    }
+                    return storage;
+                }));
     }
 
     /** Adds a group that a split has created, unless this host has it or has removed it. */
     private CompletableFuture<Void> addChild(final NewGroup split) {
         final int groupId = split.child().groupId();
         final GroupLoop loop = loopOf(groupId);
+        return operations.add(groupId, loop, () -> switch (split.placeIn(loop.log())) {
+            case FREE -> createChild(split, loop);
+            case SETTLED -> loop.whenDurable();
+            // After a crash between the two steps, the parent asks again, and finds the place free.
+            case JOINED ->
+                delete(Objects.requireNonNull(find(groupId))).thenComposeAsync(none -> createChild(split, loop), loop);
+            case TAKEN -> refuseChild(split, loop);
+        });
+    }
+
+    private CompletableFuture<Void> createChild(final NewGroup split, final GroupLoop loop) {
+        final int groupId = split.child().groupId();
         final SharedLog log = loop.log();
         final NewGroup.Start start = split.start();
-        return operations.add(groupId, loop, () -> {
-            if (split.isKnownTo(log)) {
-                return loop.whenDurable();
-            }
-            if (log.contains(groupId)) {
-                throw new IllegalStateException(
-                        "another group has this id, or its replica has joined and is still empty;"
-                                + " if this lasts, remove group " + groupId + " from this host");
-            }
-            checkRoom(loop, groupId);
-            final HostedGroup group = newGroup(groupId, split.firstMembers());
-            group.split = start == null ? null : split;
-            final CompletableFuture<Void> written = start == null
-                    ? CompletableFuture.completedFuture(null)
-                    : start.write().apply(log.directoryOf(groupId));
-            // If the group is stored and only fails to start, its state is safe, and its parent continues.
-            return written.thenCompose(none -> add(group, () -> split.storeIn(log)))
-                    .exceptionallyComposeAsync(
-                            error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
-                            loop);
-        });
+        checkRoom(loop, groupId);
+        final HostedGroup group = newGroup(groupId, split.firstMembers());
+        // Writing the state deletes the folder, which is right only for the remains of an interrupted split.
+        final CompletableFuture<Void> cleared =
+                start == null || split.mayHaveExisted() ? setAside(groupId) : CompletableFuture.completedFuture(null);
+        final CompletableFuture<Void> written = start == null
+                ? cleared
+                : cleared.thenCompose(none -> start.write().apply(log.directoryOf(groupId)));
+        // If the group is stored and only fails to start, its state is safe, and its parent continues.
+        return written.thenCompose(none -> add(group, start == null ? null : split, () -> split.storeIn(log)))
+                .exceptionallyComposeAsync(
+                        error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
+                        loop);
+    }
+
+    /** A parent that holds the child's state must wait, because that may be the only copy. */
+    private CompletableFuture<Void> refuseChild(final NewGroup split, final GroupLoop loop) {
+        final String reason = "another group has this id, or its replica has joined and is still empty: groupId="
+                + split.child().groupId() + ", parent=" + split.parentId() + ", index="
+                + split.child().index()
+                + "; if this lasts, move that group's data to an unused id, and only then remove it from this host";
+        if (split.start() != null) {
+            throw new IllegalStateException(reason);
+        }
+        loop.events().enter(split.parentId());
+        NodeEvents.childLeftOut(nodeId, reason);
+        return loop.whenDurable();
     }
 
     private void checkRoom(final GroupLoop loop, final int groupId) {
@@ -240,34 +260,32 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    /** @param store adds the group to the log; runs on the loop */
-    private CompletableFuture<Void> add(final HostedGroup group, final Supplier<ReplicaStorage> store) {
-        return CompletableFuture.runAsync(
-                        () -> {
-                            if (group.split == null) {
-                                setAside(group.loop.log().directoryOf(group.id));
-                            }
-                            createMachine(group);
-                        },
-                        worker)
+    /**
+     * @param split the split that has written the group's first snapshot, or null
+     * @param store adds the group to the log; runs on the loop
+     */
+    private CompletableFuture<Void> add(
+            final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
+        return CompletableFuture.runAsync(() -> createMachine(group), worker)
                 .thenComposeAsync(
                         none -> {
                             checkRoom(group.loop, group.id);
-                            return open(group, store.get());
+                            return open(group, store.get(), split);
                         },
                         group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop);
     }
 
-    /** An empty replica must not adopt the folder of a group that a repair has lost. That folder may be a last copy, so it is kept. */
+    /** A new replica must not adopt the folder of a group that a repair has lost. That folder may be a last copy, so it is kept. */
+    private CompletableFuture<Void> setAside(final int groupId) {
+        return CompletableFuture.runAsync(() -> setAside(loopOf(groupId).log().directoryOf(groupId)), worker);
+    }
+
     private void setAside(final Path folder) {
         final Disk disk = host.environment().disk();
-        Path free = folder;
-        for (int number = 1; disk.exists(free); number++) {
-            free = folder.resolveSibling(folder.getFileName() + ".lost-" + number);
-        }
         try {
-            if (!free.equals(folder)) {
+            if (disk.exists(folder)) {
+                final Path free = Folders.freeName(disk, folder.resolveSibling(folder.getFileName() + ".lost-"));
                 disk.rename(folder, free);
                 disk.syncWayTo(free);
             }
@@ -276,12 +294,13 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    private CompletableFuture<Void> open(final HostedGroup group, final ReplicaStorage storage) {
+    private CompletableFuture<Void> open(
+            final HostedGroup group, final ReplicaStorage storage, final @Nullable NewGroup split) {
         final long baseIndex = storage.log().baseIndex();
         return group.loop
                 .whenDurable()
                 .thenApplyAsync(none -> openFolder(group, storage, baseIndex), worker)
-                .thenApplyAsync(folder -> start(group, storage, folder), group.loop)
+                .thenApplyAsync(folder -> start(group, storage, folder, split), group.loop)
                 .thenAcceptAsync(Runnable::run, loops.get(0));
     }
 
@@ -353,11 +372,13 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         snapshots::newestIndex));
     }
 
-    private Runnable start(final HostedGroup group, final ReplicaStorage storage, final OpenFolder folder) {
+    private Runnable start(
+            final HostedGroup group,
+            final ReplicaStorage storage,
+            final OpenFolder folder,
+            final @Nullable NewGroup split) {
         group.loop.events().enter(group.id);
         final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
-        final NewGroup split = group.split;
-        group.split = null;
         if (split != null) {
             recovery.startAsNew(folder.state());
         } else if (folder.state() != null) {
@@ -389,8 +410,12 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 return CompletableFuture.completedFuture(null);
             }
             check.accept(group);
-            return withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
+            return delete(group);
         });
+    }
+
+    private CompletableFuture<Void> delete(final HostedGroup group) {
+        return withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
     }
 
     /** Sends the clients of a stopped replica away, and waits until the other threads have released it. */

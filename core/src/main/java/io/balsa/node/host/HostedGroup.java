@@ -3,7 +3,6 @@ package io.balsa.node.host;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.NodeStatus;
-import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.status.PublishedStatus;
@@ -25,9 +24,6 @@ public final class HostedGroup {
     final int id;
     final GroupLoop loop;
     final PublishedStatus published;
-    /** The split that is creating this replica with a state, until the replica has started. */
-    @Nullable
-    NewGroup split;
 
     private final Membership firstMembers;
     private final NodeStatus status;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica that a split adds to this host.
  *
- * @param mayHaveExisted whether the parent has lost its log, or has joined, after the split. This host may then have lost votes in the new group
+ * @param mayHaveExisted whether this host may have carried out the split before, see {@link PastSplits}
  * @param start null if the parent has skipped the split by a snapshot, so that the new replica must get its state from its leader
  */
 public record NewGroup(
@@ -32,6 +32,17 @@ public record NewGroup(
      */
     public record Start(long term, boolean leads, Function<Path, CompletableFuture<Void>> write) {}
 
+    /** What the host finds under the id of the new group. */
+    public enum Place {
+        FREE,
+        /** The host has or had the group, and leaves it alone. */
+        SETTLED,
+        /** A join has overtaken the split. Its empty replica has a needless loss mark, and may wait for a leader forever. */
+        JOINED,
+        /** Another group has the id. */
+        TAKEN
+    }
+
     /** Returns the origin of the new log. It is equal on all hosts, and distinguishes this group from any other with its id. */
     private Origin origin() {
         return new Origin(StateHash.mix(StateHash.mix(StateHash.SEED, parentId), child.index()) | 1, child.index(), 1);
@@ -42,12 +53,24 @@ public record NewGroup(
                 child.memberIds().stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** Returns whether the log has this group or its tombstone. Without a state, nothing can be lost, so any group with the id counts. */
-    public boolean isKnownTo(final SharedLog log) {
+    public Place placeIn(final SharedLog log) {
         final int groupId = child.groupId();
-        return start == null
-                ? log.contains(groupId) || log.isRemoved(groupId)
-                : log.originOf(groupId) == origin().number();
+        if (!log.contains(groupId) && !log.isRemoved(groupId)) {
+            return Place.FREE;
+        }
+        // A replica with a loss mark cannot lead, so its group never depends on its copy of the first state.
+        if (mayHaveExisted || log.originOf(groupId) == origin().number()) {
+            return Place.SETTLED;
+        }
+        if (log.isRemoved(groupId)) {
+            // The removed group would take an empty replica for its member, although that has forgotten its entries.
+            return start != null || log.originOf(groupId) == 0 ? Place.FREE : Place.TAKEN;
+        }
+        final ReplicaStorage found = log.open(groupId);
+        final boolean isEmpty = found.log().lastIndex() == 0 && log.originOf(groupId) == 0;
+        final boolean hasJoined = found.state().mustCatchUpTo() != 0
+                && Membership.ofVoters(found.firstMembers()).equals(firstMembers());
+        return isEmpty && hasJoined ? Place.JOINED : Place.TAKEN;
     }
 
     /** Adds the group to the log, in one record. */

@@ -26,27 +26,19 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSplits {
     private final ReplicaParts parts;
     private final Function<NewGroup, CompletableFuture<Void>> host;
+    private final PastSplits past;
     /** The request that the host is working on. */
     private @Nullable CompletableFuture<Void> creation;
 
     private int retryTicks;
     private int campaignTicks;
-    private boolean hadLoss;
-    /** The commit index at which this replica had its lost entries back, 0 if it has lost none. */
-    private long lostUntilIndex;
-
-    /** Whether this replica has started empty and as no member, and has not heard from a leader yet. */
-    private boolean isJoining;
-
-    /** The leader's commit index when this replica joined. An earlier split that names this host was meant for an earlier replica. */
-    private long joinedAtIndex;
 
     /** @param host creates a group, unless the host has or had it; the future completes when the group is durable */
     ReplicaSplits(final ReplicaParts parts, final Function<NewGroup, CompletableFuture<Void>> host) {
         this.parts = parts;
         this.host = host;
-        isJoining = parts.log().lastIndex() == 0
-                && !parts.raft().membership().contains(parts.config().nodeId());
+        past = new PastSplits(
+                parts.config().nodeId(), parts.raft().status(), parts.recovery().state());
         parts.apply().splits().allow(parts.groupId());
         if (parts.log().lastIndex() == 0 && parts.origin().awaitedNumber() != 0) {
             // Two members that have skipped a split must not elect each other, and start the group without its state.
@@ -57,7 +49,8 @@ public final class ReplicaSplits {
     /** Starts a replica that a split has just created. Beside the parent's leader, it asks for votes until the other hosts have the group. */
     public void startAsChild(final NewGroup split, final SnapshotReader firstSnapshot) {
         parts.snapshots().load(firstSnapshot);
-        if (!split.mayHaveExisted()) {
+        // In a later term, a joined replica that this one replaces may have confirmed a lease.
+        if (!split.mayHaveExisted() && parts.raft().term() == parts.log().baseTerm()) {
             parts.raft().onFirstStart();
         }
         if (Objects.requireNonNull(split.start()).leads()) {
@@ -77,13 +70,7 @@ public final class ReplicaSplits {
     }
 
     int doWork() {
-        final boolean hasLoss = !parts.raft().status().mayVote();
-        lostUntilIndex = hadLoss || hasLoss ? parts.raft().commitIndex() : lostUntilIndex;
-        hadLoss = hasLoss;
-        if (isJoining) {
-            joinedAtIndex = parts.raft().status().leaderCommitIndex();
-            isJoining = joinedAtIndex == 0;
-        }
+        past.update();
         final ApplyAgent apply = parts.apply();
         if (!apply.isAtHand() || retryTicks > 0) {
             return 0;
@@ -124,6 +111,7 @@ public final class ReplicaSplits {
                 onFailure(child, split, Objects.requireNonNull(e.getCause()));
                 return false;
             }
+            past.add(child.index());
         }
         parts.apply().splits().onSettled(child);
         return true;
@@ -140,7 +128,7 @@ public final class ReplicaSplits {
         final CompletableFuture<Void> asked = host.apply(new NewGroup(
                 parts.groupId(),
                 child,
-                child.index() <= Math.max(lostUntilIndex, joinedAtIndex),
+                past.mayInclude(child.index()),
                 split == null ? null : startOf(split, child.index())));
         final CompletableFuture<Void> unused =
                 asked.whenComplete((none, error) -> parts.schedule().wakeUp());

@@ -136,7 +136,6 @@ final class GroupOperator {
                 .ifPresent(newest -> group.replicas().stream()
                         .filter(replica -> replica.isVacant()
                                 && group.mayBeMissingOn(replica.hostId())
-                                && !group.isComingTo(replica.hostId())
                                 && newest.raft().membership().contains(replica.hostId()))
                         .forEach(replica -> replica.join(newest.group().firstMembers())));
     }

@@ -19,14 +19,14 @@ final class GroupTable {
     GroupTable(final SimCluster cluster) {
         this.cluster = cluster;
         for (int id = 0; id < RangeMachine.FIRST_GROUPS; id++) {
-            groups.put(id, new SimGroup(id, null, 0, cluster));
+            groups.put(id, new SimGroup(id, null, cluster));
         }
     }
 
     SimGroup get(final int id) {
         final SimGroup group = groups.get(id);
         if (group == null) {
-            throw new SimViolation(PROPERTY, "nobody has created group=" + id);
+            throw new SimViolation(PROPERTY, "the group was never created: group=" + id);
         }
         return group;
     }
@@ -49,7 +49,7 @@ final class GroupTable {
     void onSplit(final int hostId, final int parentId, final int childId, final long index) {
         cluster.moments().on(Moment.SPLITTING, hostId);
         if (!groups.containsKey(childId)) {
-            groups.put(childId, new SimGroup(childId, get(parentId), index, cluster));
+            groups.put(childId, new SimGroup(childId, get(parentId), cluster));
             cluster.checkers(childId).committed().beginAfter(index);
             cluster.effects().on(Effect.GROUP_SPLIT);
         }

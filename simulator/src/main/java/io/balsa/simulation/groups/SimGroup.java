@@ -2,7 +2,6 @@ package io.balsa.simulation.groups;
 
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.node.ReplicaView;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.safety.Checkers;
 import java.util.ArrayList;
@@ -14,14 +13,12 @@ import org.jspecify.annotations.Nullable;
 final class SimGroup {
     private final int id;
     private final @Nullable SimGroup parent;
-    private final long splitIndex;
     private final Checkers checkers;
     private final List<SimReplica> replicas = new ArrayList<>();
 
-    SimGroup(final int id, final @Nullable SimGroup parent, final long splitIndex, final SimCluster cluster) {
+    SimGroup(final int id, final @Nullable SimGroup parent, final SimCluster cluster) {
         this.id = id;
         this.parent = parent;
-        this.splitIndex = splitIndex;
         checkers = cluster.checkers(id);
         cluster.machines().forEach(machine -> replicas.add(new SimReplica(id, machine, cluster)));
     }
@@ -67,15 +64,6 @@ final class SimGroup {
                                 && voter.raft().mayVote()
                                 && voter.raft().persistedIndex() > 0
                                 && voter.raft().membership().equals(members));
-    }
-
-    /** Returns whether a host is about to apply the split that creates this group. A join would then stand in its way. */
-    boolean isComingTo(final int hostId) {
-        if (parent == null || !parent.on(hostId).isRunning()) {
-            return false;
-        }
-        final ReplicaView view = parent.on(hostId).view();
-        return view.appliedIndex() < splitIndex || view.parts().apply().splits().isUnderWay();
     }
 
     /** Returns whether a host has lost this group or one that it comes from. The host then need not create its replica by itself. */

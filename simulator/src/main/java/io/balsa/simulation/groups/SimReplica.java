@@ -17,6 +17,7 @@ import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The place of one group on one host. Watches each replica that runs there, and knows whether there must be one. Threading: one thread. */
@@ -39,6 +40,8 @@ final class SimReplica {
     private @Nullable SteppedHost busyHost;
     private boolean mayHaveLostEntries;
     private boolean wasEverDropped;
+    /** Whether a first member of a child has joined, and has no data yet. The split may then replace its replica or tombstone. */
+    private boolean isAheadOfSplit;
 
     SimReplica(final int groupId, final SimMachine machine, final SimCluster cluster) {
         this.groupId = groupId;
@@ -54,7 +57,7 @@ final class SimReplica {
     /** Checks the replica after a cycle of its host. */
     void look(final SteppedHost host) {
         require(
-                promise != (host.has(groupId) ? Promise.ABSENT : Promise.PRESENT),
+                isAheadOfSplit || promise != (host.has(groupId) ? Promise.ABSENT : Promise.PRESENT),
                 GroupTable.PROPERTY,
                 "node=%d breaks its promise: expected=%s",
                 hostId(),
@@ -65,6 +68,10 @@ final class SimReplica {
         view = now;
         if (now == null) {
             return;
+        }
+        if (isAheadOfSplit && (now.raft().mayVote() || now.raft().persistedIndex() > 0)) {
+            isAheadOfSplit = false;
+            promise = promise == Promise.ABSENT ? Promise.NONE : promise;
         }
         if (now.equals(before)) {
             watch.look(now);
@@ -90,7 +97,11 @@ final class SimReplica {
     }
 
     void join(final int[] firstMembers) {
-        ask(Promise.PRESENT, host -> host.join(groupId, firstMembers));
+        ask(Promise.PRESENT, host -> {
+            isAheadOfSplit = groupId >= RangeMachine.FIRST_GROUPS
+                    && IntStream.of(firstMembers).anyMatch(id -> id == hostId());
+            return host.join(groupId, firstMembers);
+        });
     }
 
     void remove() {
