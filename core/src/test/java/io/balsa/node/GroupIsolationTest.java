@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.statemachine.ApplyException;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ class GroupIsolationTest extends CountingHosts {
 
         whileBlocked(() -> {
             flood.offer(hosts.host(1).group(BAD).client(), 300);
-            await("a full queue", () -> hosts.metric(1, "balsa_channels_shed_total") > 0);
+            Spin.until(() -> hosts.metric(1, "balsa_channels_shed_total") > 0);
             assertGoodGroupWorks();
         });
 
@@ -106,7 +107,7 @@ class GroupIsolationTest extends CountingHosts {
     }
 
     private static void run(final Runnable step, final BooleanSupplier isDone) {
-        await("the end of the steps", () -> {
+        Spin.until(() -> {
             step.run();
             return isDone.getAsBoolean();
         });
@@ -174,7 +175,7 @@ class GroupIsolationTest extends CountingHosts {
         machine(1, BAD).beforeApply = () -> LangUtil.rethrowUnchecked(error);
 
         final CompletableFuture<byte[]> unused = bad.submit(ADD);
-        await("the failure", () -> bad.failure() != null);
+        Spin.until(() -> bad.failure() != null);
 
         assertGoodGroupWorks();
         assertThat(bad.failure()).hasStackTraceContaining("planted");
@@ -196,11 +197,11 @@ class GroupIsolationTest extends CountingHosts {
         };
 
         assertThat(add(1, BAD)).isOne();
-        await("the failure", () -> hosts.host(1).group(BAD).failure() != null);
+        Spin.until(() -> hosts.host(1).group(BAD).failure() != null);
         await(hosts.host(1).remove(BAD));
         await(hosts.host(1).join(BAD, 1, 2, 3));
 
-        await("the state", () -> machine(1, BAD).count == 1);
+        Spin.until(() -> machine(1, BAD).count == 1);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.testing.Spin;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,7 +28,7 @@ final class GroupLoad implements ReplyHandler {
 
     /** Waits for all answers, and returns their number. */
     long finish() {
-        TestHosts.await("all answers", () -> answered.get() == sent);
+        Spin.until(() -> answered.get() == sent);
         if (failure != null) {
             throw new AssertionError("a command has failed: " + failure);
         }

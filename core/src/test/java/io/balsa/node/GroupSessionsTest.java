@@ -14,6 +14,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateSnapshot;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,7 @@ class GroupSessionsTest {
                     .drain(hosts.leader(1).status().leaderId(), line -> {});
             TestHosts.await(hosts.host(3).group(1).submit(large));
 
-            TestHosts.await("the event for an idle client", () -> received.size() >= 3);
+            Spin.until(() -> received.size() >= 3);
             assertThat(received).containsExactlyInAnyOrder("1/1", "2/1", "1/2");
             for (final ReadMode mode : List.of(
                     ReadMode.LINEARIZABLE,

@@ -9,6 +9,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,13 +45,13 @@ class GroupSnapshotsTest {
             IntStream.range(0, GROUPS).forEach(hosts::leader);
             hosts.kill(3);
             send(hosts, 0, GROUPS);
-            await("short logs", () -> IntStream.range(0, 2 * GROUPS)
+            Spin.until(() -> IntStream.range(0, 2 * GROUPS)
                     .allMatch(i -> hosts.host(1 + i % 2).group(i / 2).status().firstIndex() > 10));
 
             final RaftHost late = hosts.start(3);
 
-            await("the other groups", () -> loaded.size() == GROUPS - 1);
-            await("the failure", () -> late.group(UNLOADABLE).failure() != null);
+            Spin.until(() -> loaded.size() == GROUPS - 1);
+            Spin.until(() -> late.group(UNLOADABLE).failure() != null);
             assertThat(late.group(UNLOADABLE).failure()).hasMessageContaining("could not be loaded");
             assertThat(mostViews).hasValueBetween(1, MOST_WRITES);
         }
@@ -63,13 +64,13 @@ class GroupSnapshotsTest {
         try (TestHosts hosts = start(1)) {
             hosts.create(IntStream.range(0, GROUPS), 1);
             send(hosts, 0, MOST_WRITES);
-            await("the endless snapshots", () -> openViews.get() == MOST_WRITES);
+            Spin.until(() -> openViews.get() == MOST_WRITES);
             send(hosts, MOST_WRITES, GROUPS);
 
             await(hosts.host(1).remove(MOST_WRITES));
             await(hosts.host(1).remove(0));
 
-            await("the other snapshots", () -> IntStream.range(MOST_WRITES + 1, GROUPS)
+            Spin.until(() -> IntStream.range(MOST_WRITES + 1, GROUPS)
                     .allMatch(id -> hosts.host(1).group(id).status().snapshotIndex() > 0));
             assertThat(mostViews).hasValue(MOST_WRITES);
         }

@@ -19,6 +19,7 @@ import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.cluster.ClusterProgram;
 import io.balsa.testing.Background;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
 import java.io.ByteArrayOutputStream;
@@ -193,8 +194,7 @@ class HostAdminTest extends CountingHosts {
 
     private void addHost(final int hostId) {
         hosts.start(hostId);
-        TestHosts.await(
-                "the new host in a survey", () -> admin().survey().hosts().containsKey(hostId));
+        Spin.until(() -> admin().survey().hosts().containsKey(hostId));
     }
 
     private List<Integer> replicaCounts() {

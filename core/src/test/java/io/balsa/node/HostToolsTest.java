@@ -11,6 +11,7 @@ import io.balsa.kv.tools.data.BackupProgram;
 import io.balsa.kv.tools.data.LogProgram;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class HostToolsTest {
             log(0, "repair ROOT/old/host-3");
 
             hosts.start(3);
-            TestHosts.await("the end of the loss marks", () -> new StoredLog(
+            Spin.until(() -> new StoredLog(
                             HostLayout.read(new FileDisk(), root.resolve("old/host-3")), 0, bytes -> {})
                     .groups().values().stream().allMatch(group -> group.marks().lostIndex() == 0));
             hosts.stop(1);
@@ -116,8 +117,7 @@ class HostToolsTest {
                     IntStream.range(0, 100).forEach(i -> client.put("large", "x".repeat(30_000)));
                 }
             }
-            TestHosts.await(
-                    "a short log", () -> hosts.leader(0).status().logUsage().segments() <= 4);
+            Spin.until(() -> hosts.leader(0).status().logUsage().segments() <= 4);
             hosts.stop(1);
             hosts.start(1);
 
@@ -176,9 +176,7 @@ class HostToolsTest {
 
     private static void awaitHost3(final TestHosts hosts) {
         IntStream.range(0, GROUPS)
-                .forEach(id -> TestHosts.await(
-                        "group " + id,
-                        () -> hosts.host(3).group(id).status().appliedIndex()
+                .forEach(id -> Spin.until(() -> hosts.host(3).group(id).status().appliedIndex()
                                 == hosts.leader(id).status().lastIndex()));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
@@ -64,7 +65,7 @@ class ManyGroupsTest extends CountingHosts {
         assertThat(get(port, "/livez")).contains(" 200 ");
 
         hosts.create(IntStream.range(0, 400), 1);
-        await("all leaders", () -> hosts.metric(1, "balsa_groups_led") == 400);
+        Spin.until(() -> hosts.metric(1, "balsa_groups_led") == 400);
         add(1, 1);
         await(hosts.host(1).remove(1));
 

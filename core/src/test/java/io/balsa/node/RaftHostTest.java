@@ -14,6 +14,7 @@ import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
 import java.util.List;
@@ -111,7 +112,7 @@ class RaftHostTest extends CountingHosts {
 
         assertThat(addToAll(1)).hasSize(30).containsOnly(3L);
         await(hosts.host(3).group(7).submit(CountingMachine.TIMER));
-        await("the timer", () -> machine(1, 7).count == 5);
+        Spin.until(() -> machine(1, 7).count == 5);
         assertThat(countOf(hosts.host(3).group(7).query(ADD))).isEqualTo(5);
     }
 
@@ -122,12 +123,10 @@ class RaftHostTest extends CountingHosts {
                 .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
                 .set(NodeSetting.HOST_LOOPS, 2));
         hosts.create(IntStream.of(7), 1, 2);
-        await("a shorter log", () -> add(1, 7) > 0 && hosts.leader(7).status().firstIndex() > 1);
+        Spin.until(() -> add(1, 7) > 0 && hosts.leader(7).status().firstIndex() > 1);
         hosts.start(3);
         hosts.start(4);
-        await(
-                "the new addresses",
-                () -> hosts.host(1).hosts().size() == 4 && hosts.host(2).hosts().size() == 4);
+        Spin.until(() -> hosts.host(1).hosts().size() == 4 && hosts.host(2).hosts().size() == 4);
 
         move(1, 3);
         assertThat(directory.resolve("host-1/groups/7")).doesNotExist();
@@ -135,7 +134,7 @@ class RaftHostTest extends CountingHosts {
         move(3, 1);
 
         final long count = add(4, 7);
-        await("the state", () -> machine(1, 7).count == count);
+        Spin.until(() -> machine(1, 7).count == count);
         assertThat(hosts.leader(7).status().members())
                 .extracting(Member::nodeId)
                 .containsExactly(1, 4);

@@ -5,6 +5,7 @@ import io.balsa.monitoring.Metric;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,7 +95,7 @@ public final class TestHosts implements AutoCloseable {
     /** Stops a host without handing over its groups. */
     public void kill(final int hostId) {
         host(hostId).host().dutyCycle().stop(new IllegalStateException("killed by the test"));
-        await("the end of the host", () -> host(hostId).failure() != null);
+        Spin.until(() -> host(hostId).failure() != null);
         stop(hostId);
     }
 
@@ -114,7 +115,7 @@ public final class TestHosts implements AutoCloseable {
     /** Waits for a leader that has applied its whole log, and returns its replica. */
     public RaftGroup leader(final int groupId) {
         final List<RaftGroup> found = new ArrayList<>();
-        await("a leader of group " + groupId, () -> running.values().stream()
+        Spin.until(() -> running.values().stream()
                 .filter(host -> Arrays.binarySearch(host.groups(), groupId) >= 0)
                 .map(host -> host.group(groupId))
                 .filter(group -> group.status().role() == Role.LEADER

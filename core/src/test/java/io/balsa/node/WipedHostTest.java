@@ -9,6 +9,7 @@ import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ class WipedHostTest {
     private void catchUp(final int hostId, final int groupId) {
         send(hostId, groupId, Kind.ADD, 0);
         final long index = hosts.leader(groupId).status().lastIndex();
-        await("the replica", () -> hosts.host(hostId).group(groupId).status().appliedIndex() >= index);
+        Spin.until(() -> hosts.host(hostId).group(groupId).status().appliedIndex() >= index);
     }
 
     /** Sends a command with a new client that asks this host first. */
