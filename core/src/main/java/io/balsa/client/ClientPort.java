@@ -25,6 +25,13 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
+     * Notes a thread on which the answers depend; see {@link LocalPort#isOnNodeThread}. Any thread may call this.
+     *
+     * @hidden only a port with a {@link #localPort} needs it
+     */
+    default void onNodeThread(final Thread thread) {}
+
+    /**
      * Reads the requests of clients that run in the same process as the node. Returns the number of connections read. Requests from the
      * network arrive through the selector.
      */

@@ -31,6 +31,6 @@ public interface LocalPort {
     @Nullable
     Link connect(int sendBytes, Runnable wakeClient);
 
-    /** Returns whether the calling thread serves this port. That thread runs the node, so it must not wait for the node. */
+    /** Returns whether the calling thread is one that answers depend on, such as a loop or an apply thread. It must not wait for them. */
     boolean isOnNodeThread();
 }

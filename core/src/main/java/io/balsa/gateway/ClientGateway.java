@@ -101,6 +101,11 @@ public final class ClientGateway implements ClientPort {
     }
 
     @Override
+    public void onNodeThread(final Thread thread) {
+        localPort.onNodeThread(thread);
+    }
+
+    @Override
     public void guardSessions(final SessionGuard guard) {
         groups.get(0).guardSessions(guard);
     }

@@ -5,6 +5,8 @@ import io.balsa.link.Link;
 import io.balsa.link.MemberAddress;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +20,10 @@ final class GatewayLocalPort implements LocalPort {
     private final ClientAddresses addresses;
     private final Runnable wakeNode;
     private final Queue<LocalLink> arrived = new ConcurrentLinkedQueue<>();
+    private final Set<Thread> ownThreads = ConcurrentHashMap.newKeySet();
     private volatile boolean signalled;
     private volatile boolean closed;
+    /** The thread that has last served the port. It may belong to the application. */
     private volatile @Nullable Thread nodeThread;
 
     /**
@@ -68,10 +72,14 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public boolean isOnNodeThread() {
-        return Thread.currentThread() == nodeThread;
+        return Thread.currentThread() == nodeThread || ownThreads.contains(Thread.currentThread());
     }
 
     // ---- the node's side
+
+    void onNodeThread(final Thread thread) {
+        ownThreads.add(thread);
+    }
 
     /** Signals that there is work at the port. Any thread may call this. */
     void signal() {

@@ -5,8 +5,10 @@ import static io.balsa.node.CountingMachine.countOf;
 import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.apply.JournaledMachine;
+import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
 import io.balsa.consensus.membership.MembershipChange;
@@ -62,6 +64,24 @@ class RaftHostTest extends CountingHosts {
         assertThatThrownBy(() -> await(host.create(4, 1, 2))).hasMessageContaining("no address");
         assertThatThrownBy(() -> await(host.create(1, 1, 2))).hasMessageContaining("other first members");
         assertThat(host.groups()).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldRefuseABlockingCallOnEachLoopAndApplyThread(final int applyThread) {
+        start(1, config -> config.set(NodeSetting.HOST_LOOPS, 2)
+                .set(NodeSetting.TICK_MS, 2)
+                .set(NodeSetting.APPLY_THREAD, applyThread));
+        hosts.create(IntStream.of(0, 1), 1);
+        for (final int groupId : hosts.host(1).groups()) {
+            final BalsaClient client = hosts.host(1).clientOf(groupId);
+            final CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+            machine(1, groupId).beforeApply = () -> thrown.complete(catchThrowable(() -> client.query(new byte[1])));
+
+            add(1, groupId);
+
+            assertThat(thrown.join()).hasMessageContaining("blocking call");
+        }
     }
 
     @Test

@@ -39,7 +39,12 @@ public final class HostRunner implements AutoCloseable {
     /** With this timeout, closing never interrupts a thread. An interrupt would close the file that the thread writes or syncs. */
     private static final int NO_TIMEOUT = 0;
 
-    private record Job(String name, AgentRunner runner, int timeoutMs) {}
+    private record Job(String name, AgentRunner runner, int timeoutMs) {
+        /** Only the snapshot thread and the group worker may block while requests go on. They alone have a timeout. */
+        boolean servesRequests() {
+            return timeoutMs == NO_TIMEOUT;
+        }
+    }
 
     private final NodeConfig config;
     private final Host host;
@@ -245,6 +250,9 @@ public final class HostRunner implements AutoCloseable {
         for (final Job job : jobs) {
             final Thread thread = threads.create(() -> run(job.runner()), "balsa-" + job.name());
             threads.onAgentThread(thread);
+            if (job.servesRequests()) {
+                host.clientPort().onNodeThread(thread);
+            }
             thread.start();
         }
         if (invokedAgents != null) {
