@@ -91,8 +91,8 @@ public final class GroupClient implements AutoCloseable {
      * Returns the client of a group, at once. Later calls return the same object and allocate nothing, until that object is closed. Closing it
      * ends the session with this group only, and releases its memory.
      *
-     * <p>If no host has the group, its requests fail with an {@link UnknownGroupException}. While a host is unreachable, the group may be
-     * there. The requests then time out with a {@link NoLeaderException} that lists the answer of each host.
+     * <p>If no host has the group, its requests fail with an {@link UnknownGroupException}. The client waits for silent hosts for a
+     * quarter of the request timeout. If it has last seen the group on one of them, requests time out with a {@link NoLeaderException}.
      *
      * @param groupId at least 0
      */

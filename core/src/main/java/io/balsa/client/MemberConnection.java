@@ -411,13 +411,18 @@ final class MemberConnection implements AutoCloseable {
     }
 
     private void onGroupUnknown() {
-        if (search.onGroupUnknown(Objects.requireNonNull(address), askedNs)) {
+        // A request that arrives during a search must also wait for the next one. Both must end before it times out.
+        final List<MemberAddress> silent =
+                search.onGroupDenied(Objects.requireNonNull(address), askedNs, config.requestTimeoutNs() / 4);
+        if (silent != null) {
             patience = 1;
-            throw new UnknownGroupException(
-                    "no host has the group: groupId=" + Math.max(0, config.groupId()) + ", hosts=" + search.members()
-                            + (config.groupId() < 0
-                                    ? "; these hosts run many groups, so name one"
-                                    : "; check the id, or create the group"));
+            throw new UnknownGroupException((silent.isEmpty() ? "no host" : "no host that answers")
+                    + " has the group: groupId=" + Math.max(0, config.groupId()) + ", hosts=" + search.members()
+                    + (silent.isEmpty() ? "" : ", silent hosts=" + silent)
+                    + (config.groupId() < 0
+                            ? "; these hosts run many groups, so name one"
+                            : "; check the id, or "
+                                    + (silent.isEmpty() ? "create the group" : "start the silent hosts")));
         }
     }
 
@@ -440,7 +445,7 @@ final class MemberConnection implements AutoCloseable {
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
             throws IOException {
         welcome.wrap(buffer, offset, header.blockLength(), header.version());
-        search.onGroupKnown();
+        search.onGroupKnown(Objects.requireNonNull(address));
         nodeId = welcome.nodeId();
         connection.checkCertificate(welcome.clusterId(), nodeId);
         maxCommandBytes = welcome.maxCommandBytes();

@@ -1,6 +1,9 @@
 package io.balsa.client;
 
-/** Every host has answered that it has no replica of the group. The group was never created, or it was removed. */
+/**
+ * No host that answers has a replica of the group. The group was never created, or it was removed, or all its hosts are among the silent ones
+ * that the message names.
+ */
 public final class UnknownGroupException extends ClientException {
     /** Creates an exception whose message names the group and the hosts. */
     public UnknownGroupException(final String message) {

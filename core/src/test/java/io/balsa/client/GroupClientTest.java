@@ -90,8 +90,38 @@ class GroupClientTest {
     }
 
     @Test
-    void shouldNotCallAGroupUnknownWhileAHostIsDown() {
+    void shouldRefuseAnUnknownGroupAndNameTheHostThatIsDown() {
         hosts.kill(3);
+        final List<CompletableFuture<Void>> results = new ArrayList<>();
+
+        for (int i = 0; i < 8; i++) {
+            results.add(commands(9, 1, 10));
+            hosts.runFor(Duration.ofMillis(700));
+        }
+
+        assertThat(results).allSatisfy(result -> assertThatThrownBy(() -> hosts.await(result))
+                .hasCauseInstanceOf(UnknownGroupException.class)
+                .hasMessageContainingAll("groupId=9", "silent hosts=["));
+    }
+
+    @Test
+    void shouldWaitForAHostThatRestartsWithTheGroup() {
+        hosts.kill(3);
+        final CompletableFuture<Void> answer = commands(9, 1, 10);
+        hosts.runFor(Duration.ofSeconds(1));
+
+        hosts.start(3);
+        hosts.place(9, 3, 3);
+
+        hosts.await(answer);
+    }
+
+    @Test
+    void shouldNotCallAGroupUnknownWhileItsLastHostIsDown() {
+        hosts.place(9, 3, 3);
+        hosts.await(commands(9, 1, 10));
+        hosts.kill(3);
+        hosts.runFor(Duration.ofSeconds(5));
         final CompletableFuture<Void> answer = commands(9, 1, 10);
 
         hosts.runFor(Duration.ofSeconds(11));
@@ -121,7 +151,6 @@ class GroupClientTest {
     @Test
     void shouldAdaptToAHostThatIsSlowerThanTheTimeoutsOfAConnection() {
         hosts.place(1, 1, 1);
-        // Just below the time that a gateway allows for the hello.
         hosts.cycle = Duration.ofMillis(1900);
         final List<CompletableFuture<byte[]>> results = new ArrayList<>();
 

@@ -3,9 +3,9 @@ package io.balsa.client.connection;
 import io.balsa.link.MemberAddress;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +38,10 @@ public final class LeaderSearch {
     private List<MemberAddress> members;
     private int nextMember;
 
-    /** The hosts that have denied the group since a host last had it; null if there are none. */
-    private @Nullable Set<MemberAddress> withoutGroup;
+    /** For each host that was tried since the first denial of the group, whether it has denied it. Null without a denial. */
+    private @Nullable Map<MemberAddress, Boolean> denials;
 
+    private @Nullable MemberAddress lastWithGroup;
     private long withoutGroupSinceNs;
     private @Nullable MemberAddress hint;
     private int hintsFollowed;
@@ -78,24 +79,37 @@ public final class LeaderSearch {
     }
 
     /**
-     * Records that a host has no replica of the group. Returns whether all hosts have said so; the count then starts again.
+     * Records that a host has no replica of the group. The group is unknown if all hosts have said so, or if the rest stay silent. The count
+     * then starts again. But the client always waits for the host on which it has last seen the group.
      *
      * @param askedNs time at which the client asked this host
+     * @param patienceNs time to wait for silent hosts
+     * @return the silent hosts if the group is unknown, otherwise null
      */
-    public boolean onGroupUnknown(final MemberAddress host, final long askedNs) {
-        if (withoutGroup == null) {
-            withoutGroup = new HashSet<>();
+    public @Nullable List<MemberAddress> onGroupDenied(
+            final MemberAddress host, final long askedNs, final long patienceNs) {
+        if (denials == null) {
+            denials = new HashMap<>();
             withoutGroupSinceNs = askedNs;
         }
-        withoutGroup.add(host);
-        final boolean isUnknown = withoutGroup.containsAll(members);
-        withoutGroup = isUnknown ? null : withoutGroup;
-        return isUnknown;
+        final Map<MemberAddress, Boolean> tried = denials;
+        tried.put(host, true);
+        lastWithGroup = host.equals(lastWithGroup) ? null : lastWithGroup;
+        final boolean waitsForSilent = lastWithGroup != null || askedNs - withoutGroupSinceNs < patienceNs;
+        final List<MemberAddress> silent = members.stream()
+                .filter(member -> !tried.getOrDefault(member, false))
+                .toList();
+        if (!silent.isEmpty() && (waitsForSilent || !tried.keySet().containsAll(silent))) {
+            return null;
+        }
+        denials = null;
+        return silent;
     }
 
     /** Called when a host has a replica of the group. */
-    public void onGroupKnown() {
-        withoutGroup = null;
+    public void onGroupKnown(final MemberAddress host) {
+        denials = null;
+        lastWithGroup = host;
     }
 
     /** Returns when the client asked the first of the hosts that have denied the group. */
@@ -126,6 +140,9 @@ public final class LeaderSearch {
     public void onFailed(final MemberAddress address, final long nowNs) {
         failed = address;
         failedNs = nowNs;
+        if (denials != null) {
+            denials.putIfAbsent(address, false);
+        }
     }
 
     /** Called when a node has not answered the handshake in time. */
