@@ -43,6 +43,17 @@ public record ChildGroup(int groupId, long index, List<Integer> memberIds) {
         return new ChildGroup(bytes.getInt(4), bytes.getLong(8), readMembers(bytes::getInt));
     }
 
+    /** Reads the children from the start of a snapshot's state, without loading it. */
+    public static List<ChildGroup> listedIn(final SnapshotSource source) {
+        final UnsafeBuffer header = new UnsafeBuffer(new byte[HEADER_LENGTH]);
+        SessionImage.read(source, header, HEADER_LENGTH);
+        if (ClockImage.isIn(header)) {
+            ClockImage.skip(source, header);
+            SessionImage.read(source, header, HEADER_LENGTH);
+        }
+        return load(source, header);
+    }
+
     /** @param header the first 16 bytes of the next part of a snapshot; on return, those of the part after the children */
     static List<ChildGroup> load(final SnapshotSource source, final UnsafeBuffer header) {
         final List<ChildGroup> children = new ArrayList<>();

@@ -81,6 +81,13 @@ final class ClockImage implements AutoCloseable {
         return header.getInt(0, ORDER) == MARK;
     }
 
+    /** Like {@link #load}, but discards the timers, and overwrites the header. */
+    static void skip(final SnapshotSource source, final UnsafeBuffer header) {
+        for (int left = header.getInt(4, ORDER); left > 0; left--) {
+            SessionImage.read(source, header, TIMER_LENGTH);
+        }
+    }
+
     /**
      * Loads clock and timers of a snapshot.
      *

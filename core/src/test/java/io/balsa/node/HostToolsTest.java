@@ -11,6 +11,7 @@ import io.balsa.kv.tools.data.BackupProgram;
 import io.balsa.kv.tools.data.LogProgram;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
+import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
@@ -19,12 +20,19 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -99,8 +107,7 @@ class HostToolsTest {
             log(0, "repair ROOT/old/host-3");
 
             hosts.start(3);
-            Spin.until(() -> new StoredLog(
-                            HostLayout.read(new FileDisk(), root.resolve("old/host-3")), 0, bytes -> {})
+            Spin.until(() -> new StoredLog(HostLayout.read(new FileDisk(), root.resolve("old/host-3")), 0, bytes -> {})
                     .groups().values().stream().allMatch(group -> group.marks().lostIndex() == 0));
             hosts.stop(1);
 
@@ -174,10 +181,57 @@ class HostToolsTest {
         }
     }
 
+    @Test
+    void shouldSaveEachCoinOnceWhileGroupsKeepSplitting() {
+        final TestHosts.Machines machines = (hostId, groupId) -> new PurseMachine();
+        try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
+            hosts.create(IntStream.of(0), 1);
+            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.ADD, 127)));
+            final CompletableFuture<Void> saved = Background.run(
+                    () -> backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses()));
+            for (int id = 1; id < 127 && !saved.isDone(); id++) {
+                TestHosts.await(hosts.leader(id / 2).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, id)));
+            }
+            TestHosts.await(saved);
+        }
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+
+        try (TestHosts hosts = new TestHosts(root.resolve("new"), 1, machines, config -> config.clusterId(46))) {
+            assertThat(IntStream.of(hosts.host(1).groups())
+                            .mapToLong(id ->
+                                    CountingMachine.countOf(hosts.leader(id).query(new byte[1])))
+                            .sum())
+                    .isEqualTo(127);
+        }
+    }
+
+    @Test
+    void shouldNeedJacksonOnlyForABackupWithJsonOutput() throws Exception {
+        final List<URL> libraries = new ArrayList<>();
+        for (final Class<?> type : List.of(BackupProgram.class, CommandLine.class, DirectBuffer.class)) {
+            libraries.add(type.getProtectionDomain().getCodeSource().getLocation());
+        }
+        try (TestHosts hosts = start("old", 1, config -> config);
+                URLClassLoader loader =
+                        new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            hosts.create(IntStream.of(0), 1);
+            final Method run = loader.loadClass(BackupProgram.class.getName()).getMethod("run", String[].class);
+            final String file = root.resolve("all/group-0.snapshot").toString();
+
+            for (final Object arguments : new String[][] {
+                {"create", "--all-groups", "--to=" + root.resolve("all"), "--at=" + hosts.clientAddresses()},
+                {"verify", file},
+                {"restore", file, "--to=" + root.resolve("new"), "--cluster-id=46", "--nodes=1"}
+            }) {
+                assertThat(run.invoke(null, arguments)).isEqualTo(0);
+            }
+        }
+    }
+
     private static void awaitHost3(final TestHosts hosts) {
         IntStream.range(0, GROUPS)
                 .forEach(id -> Spin.until(() -> hosts.host(3).group(id).status().appliedIndex()
-                                == hosts.leader(id).status().lastIndex()));
+                        == hosts.leader(id).status().lastIndex()));
     }
 
     private TestHosts start(final String name, final int count, final UnaryOperator<NodeConfig.Builder> settings) {

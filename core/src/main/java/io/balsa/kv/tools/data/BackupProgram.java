@@ -1,9 +1,8 @@
 package io.balsa.kv.tools.data;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.BackupSplits;
 import io.balsa.backup.OfflineBackup;
 import io.balsa.backup.ReplayedState;
 import io.balsa.client.ClientConfig;
@@ -158,8 +157,10 @@ public final class BackupProgram {
         if (allGroups) {
             final HostAdmin hosts = HostAdmin.of(
                     ClientConfig.builder().members(nodes).clusterId(clusterId).build());
-            final HostsBackup.Copy copy =
-                    (id, at, part) -> new ClusterBackup(disk, user, err, id).create(at, clusterId, part, timeout);
+            final HostsBackup.Copy copy = (id, at, part) -> {
+                new ClusterBackup(disk, user, err, id).create(at, clusterId, part, timeout);
+                return BackupSplits.childIds(disk, part);
+            };
             new HostsBackup(disk, () -> goneIds == null ? hosts.survey() : hosts.surveyWithout(goneIds), copy, err)
                     .create(file);
             print("backup", file, GroupSet.verify(disk, file, progress()));
@@ -224,10 +225,7 @@ public final class BackupProgram {
                 confirm();
             }
             final SnapshotFile created = state.write(file);
-            // Omit the members: the log replay does not track the membership, and a restore does not need it.
-            final ObjectNode json = Json.of(created).without("members");
-            losses.put(json.putObject("mayBeLost"));
-            out.println(asJson ? Json.line(json) : "backup: " + description(created));
+            out.println(asJson ? Json.line(Json.of(created, losses)) : "backup: " + description(created));
         }
         return CommandLine.ExitCode.OK;
     }
@@ -424,10 +422,11 @@ public final class BackupProgram {
     }
 
     private void print(final String outcome, final Path folder, final GroupSet set) {
-        final ObjectNode json = Json.object().put("directory", folder.toString());
-        final ArrayNode groups = json.putArray("groups");
-        set.files().forEach((id, file) -> groups.add(Json.of(file).put("group", id)));
-        out.println(asJson ? Json.line(json) : outcome + ": folder=" + folder + ", groups=" + groups.size());
+        out.println(
+                asJson
+                        ? Json.line(Json.of(folder, set))
+                        : outcome + ": folder=" + folder + ", groups="
+                                + set.files().size());
     }
 
     private ReadingProgress progress() {

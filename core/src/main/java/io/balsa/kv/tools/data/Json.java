@@ -62,6 +62,20 @@ final class Json {
         return node;
     }
 
+    static ObjectNode of(final Path folder, final GroupSet set) {
+        final ObjectNode node = object().put("directory", folder.toString());
+        final ArrayNode groups = node.putArray("groups");
+        set.files().forEach((id, file) -> groups.add(of(file).put("group", id)));
+        return node;
+    }
+
+    static ObjectNode of(final SnapshotFile recovered, final LossList losses) {
+        // Omit the members: the log replay does not track the membership, and a restore does not need it.
+        final ObjectNode node = of(recovered).without("members");
+        losses.put(node.putObject("mayBeLost"));
+        return node;
+    }
+
     /** Returns the fields that the reports of both formats have. */
     static ObjectNode of(final Path directory, final List<String> problems, final StorageIdentity identity) {
         final ObjectNode node = object().put("directory", directory.toString()).put("sound", problems.isEmpty());

@@ -8,6 +8,7 @@ import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.tools.ClusterException;
+import io.balsa.testing.Thorough;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,17 +30,34 @@ class HostsBackupTest {
     private final Queue<Integer> copied = new ConcurrentLinkedQueue<>();
     private final AtomicInteger surveyCount = new AtomicInteger();
     private final AtomicInteger failuresLeft = new AtomicInteger();
+    private IntFunction<List<Integer>> children = id -> List.of();
 
+    /** Group 4 splits off after the copy of its parent, and group 9 was deleted. */
     @Test
-    void shouldCopyTheParentAgainAfterASplit() {
-        create(() -> survey(Math.min(2, surveyCount.incrementAndGet()), 0));
+    void shouldAddTheChildrenThatTheFilesListAndCopyTheFirstGroupLast() {
+        children = id -> id == 1 || id == 2 ? List.of(9, id + 1) : List.of();
 
-        assertThat(copied).containsExactlyInAnyOrder(0, 0, 1);
-        assertThat(root.resolve("all/groups.txt")).hasContent("0\n1\nend");
+        create(() -> survey(copied.isEmpty() ? 2 : 5, 0));
+
+        assertThat(copied).hasSize(5).endsWith(2, 3, 0);
+        assertThat(root.resolve("all/groups.txt")).hasContent("0\n1\n2\n3\nend");
     }
 
     @Test
+    void shouldCopyTheParentAgainWhenTheOnlyHostWithItsChildHasGone() {
+        children = id -> id == 0 ? List.of(1) : List.of();
+        final HostSurvey first = new HostSurvey(
+                List.of(survey(1, 0).hosts().get(1), new HostStatus(2, "two", 0, 0, 0, List.of())), List.of());
+
+        create(() -> copied.isEmpty() ? first : survey(Math.min(2, copied.size()), 1));
+
+        assertThat(copied).containsExactly(0, 0, 1, 0);
+    }
+
+    @Thorough
+    @Test
     void shouldWriteNothingIfGroupsMayBeMissing() {
+        children = id -> List.of(id + 1);
         assertThatThrownBy(() -> create(() -> survey(surveyCount.incrementAndGet(), 0)))
                 .hasMessageContaining("pause splits");
         assertThatThrownBy(() -> create(() -> survey(1, 3))).hasMessageContaining("do not answer");
@@ -56,11 +75,12 @@ class HostsBackupTest {
         assertThat(copied).containsExactlyInAnyOrder(0, 1, 2);
     }
 
-    private void copy(final int groupId, final String addresses, final Path file) {
+    private List<Integer> copy(final int groupId, final String addresses, final Path file) {
         if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
             throw new ClusterException("no answer");
         }
         copied.add(groupId);
+        return children.apply(groupId);
     }
 
     private void create(final Supplier<HostSurvey> hosts) {
