@@ -6,10 +6,13 @@ import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotStore;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,9 @@ final class SnapshotJobs {
     private final @Nullable StaleFiles stale;
     private volatile @Nullable SnapshotReads reads;
     private volatile @Nullable FirstSnapshot child;
+    /** The hosts that may have the awaited snapshot; null for all. */
+    private volatile int @Nullable [] sourceIds;
+
     private @Nullable SnapshotTransfer transfer;
     private boolean isActive;
     private long workedNs;
@@ -75,6 +81,15 @@ final class SnapshotJobs {
         thread.budget.reserveAfter(store.latest());
         if (space != null || hasFilesToWatch()) {
             wake();
+        }
+    }
+
+    /** Leaves out the hosts without this group. The members that a lagging replica knows may be outdated, so linked hosts count, too. */
+    void chooseSources(final IntPredicate isLinked) {
+        if (thread.hasGroups) {
+            sourceIds = IntStream.of(nodeIds.get())
+                    .filter(isLinked.or(replica.raft().membership()::contains).or(id -> id == thread.policy.nodeId()))
+                    .toArray();
         }
     }
 
@@ -236,7 +251,14 @@ final class SnapshotJobs {
             if (in.isEmpty()) {
                 return 0;
             }
-            transfer = new SnapshotTransfer(thread, nodeIds, replica.store(), replica.origin(), in, out, wakeReplica);
+            transfer = new SnapshotTransfer(
+                    thread,
+                    () -> Objects.requireNonNullElseGet(sourceIds, nodeIds),
+                    replica.store(),
+                    replica.origin(),
+                    in,
+                    out,
+                    wakeReplica);
         }
         final int work = transfer.doWork();
         if (transfer.takeLackOfRoom()) {

@@ -77,7 +77,10 @@ public final class SnapshotWork {
                     return installation;
                 },
                 () -> want(0),
-                leaderId -> origin.onSnapshotAwaited(peerOrigins.committedOriginOf(leaderId)),
+                leaderId -> {
+                    jobs.chooseSources(peers::isConnected);
+                    origin.onSnapshotAwaited(peerOrigins.committedOriginOf(leaderId));
+                },
                 memberId -> origin.isOtherThanAwaited(peerOrigins.committedOriginOf(memberId)));
     }
 
