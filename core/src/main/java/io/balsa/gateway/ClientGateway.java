@@ -40,6 +40,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 public final class ClientGateway implements ClientPort {
     private static final int EGRESS_BATCH = 1024;
     private static final long HOUSEKEEPING_INTERVAL_NS = 100_000_000L;
+    /** A cycle counts as at most this long for the timeouts of clients. A hello then has ten cycles, which is enough for TLS. */
+    private static final long LONGEST_CYCLE_NS = 200_000_000L;
 
     private final GatewayConfig config;
     private final ClientAddresses addresses;
@@ -58,6 +60,10 @@ public final class ClientGateway implements ClientPort {
     private final GatewayLocalPort localPort;
     private final LocalAcceptor localAcceptor;
     private long nextHousekeepingNs;
+    private long lastCycleNs;
+    /** The clock for the timeouts of clients. It omits time in which the gateway could not read what they sent. */
+    private long listenedNs;
+
     private boolean started;
 
     /**
@@ -164,9 +170,7 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public int takeIn() {
-        // Accept no client before the first doWork has set the time. Otherwise the client's connection would seem to
-        // have been silent for a long time.
-        return started ? localAcceptor.poll() : 0;
+        return localAcceptor.poll();
     }
 
     @Override
@@ -185,7 +189,7 @@ public final class ClientGateway implements ClientPort {
         if (!started || nowNs - nextHousekeepingNs >= 0) {
             started = true;
             nextHousekeepingNs = nowNs + HOUSEKEEPING_INTERVAL_NS;
-            workCount += closeSilent(nowNs);
+            workCount += closeSilent(listenedNs);
             acceptor.resume();
             memory.trim(nowNs);
         }
@@ -239,9 +243,11 @@ public final class ClientGateway implements ClientPort {
     }
 
     private void tellTime(final long nowNs) {
-        reader.time(nowNs);
-        acceptor.time(nowNs);
-        localAcceptor.time(nowNs);
+        listenedNs += started ? Math.min(nowNs - lastCycleNs, LONGEST_CYCLE_NS) : 0;
+        lastCycleNs = nowNs;
+        reader.time(listenedNs);
+        acceptor.time(listenedNs);
+        localAcceptor.time(listenedNs);
         refusalLog.time(nowNs);
     }
 

@@ -32,10 +32,7 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
     private final GatewayCounters counters;
     private final ServerSocketChannel listener;
     private final SelectionKey key;
-    /**
-     * Whether accepting is paused. It is paused until the first call of {@link #resume}, because the gateway does not
-     * know the current time before that call.
-     */
+    /** Whether accepting is paused. It is paused until the first call of {@link #resume}. */
     private boolean paused = true;
 
     private boolean hasWarned;

@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -340,11 +342,15 @@ class ClientGatewayTest {
         idle.send(ForeignFrames.hello(0));
         spin(step, () -> idle.frameCount() == 1 && gateway.counters().connections() == 2);
 
-        clock.advanceMillis(2_001);
+        final IntConsumer passMillisecond = count -> {
+            clock.advanceMillis(1);
+            node.gateway().doWork(clock.nanoTime());
+        };
+        IntStream.range(0, 2_100).forEach(passMillisecond);
         spin(step, mute::isEnded);
         assertThat(idle.isEnded()).isFalse();
 
-        clock.advanceMillis(60_000);
+        IntStream.range(0, 60_000).forEach(passMillisecond);
         spin(step, idle::isEnded);
         assertThat(gateway.counters().timeouts()).isEqualTo(2);
         assertThat(gateway.counters().badFrames()).isZero();

@@ -111,7 +111,7 @@ class RudeClientTest {
         client.send(commands);
         stepUntil(() -> node.gateway().counters().backPressure() > 0);
 
-        clock.advanceMillis(61_000);
+        runForMillis(61_000);
         node.busy = false;
         stepOnce();
         clock.advanceMillis(200);
@@ -140,6 +140,23 @@ class RudeClientTest {
     }
 
     @Test
+    void shouldNotBlameClientsForLongCyclesOfTheNode() {
+        open();
+        final RawClient late = connect();
+        stepUntil(() -> node.gateway().counters().connections() == 2);
+        // A TLS handshake needs several cycles before the hello.
+        for (int i = 0; i < 8; i++) {
+            clock.advanceMillis(70_000);
+            stepOnce();
+        }
+        assertThat(node.gateway().counters().timeouts()).isZero();
+
+        late.send(ForeignFrames.hello(0));
+
+        stepUntil(() -> late.frameCount() == 1);
+    }
+
+    @Test
     void shouldCloseAConnectionWhenItsHelloTakesTooLong() {
         final RawClient slow = connect();
         final byte[] length = new byte[4];
@@ -147,8 +164,7 @@ class RudeClientTest {
         slow.send(length);
         for (int i = 0; i < 3; i++) {
             slow.send(new byte[1]);
-            stepOnce();
-            clock.advanceMillis(900);
+            runForMillis(900);
         }
 
         stepUntil(slow::isEnded);
@@ -163,8 +179,7 @@ class RudeClientTest {
         stepUntil(refused::isEnded);
         for (int i = 0; i < 3; i++) {
             refused.send(new byte[1]);
-            stepOnce();
-            clock.advanceMillis(900);
+            runForMillis(900);
         }
 
         stepOnce();
@@ -232,6 +247,13 @@ class RudeClientTest {
             client.receive();
         }
         return client;
+    }
+
+    private void runForMillis(final int millis) {
+        for (int passed = 0; passed < millis; passed += 100) {
+            stepOnce();
+            clock.advanceMillis(100);
+        }
     }
 
     private void stepOnce() {
