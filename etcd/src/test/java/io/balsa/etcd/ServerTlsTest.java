@@ -10,6 +10,7 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.tools.TestAuthority;
+import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ServerTlsTest {
     private static final RangeRequest RANGE =
@@ -81,10 +84,23 @@ final class ServerTlsTest {
     }
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    @Test
-    void shouldTakeTheUserFromTheCertificate() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeTheUserFromTheCertificate(final boolean nodesUseTls) throws Exception {
         final TestAuthority authority = new TestAuthority(folder.resolve("tls"));
-        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2, settings(authority), RaftNode::launch);
+        final List<GatewayNode> nodes = GatewayNode.cluster(
+                folder,
+                2,
+                settings(authority),
+                (config, store) -> RaftNode.launch(
+                        NodeConfig.builder()
+                                .properties(config.toProperties())
+                                .tls(
+                                        nodesUseTls
+                                                ? authority.node(TlsMode.REQUIRED, config.clusterId(), config.nodeId())
+                                                : TlsConfig.OFF)
+                                .build(),
+                        store));
 
         GuardedCluster.await(() -> nodes.get(0).node().status().leaderId() != 0);
         final GatewayNode follower = nodes.get(2 - nodes.get(0).node().status().leaderId());
