@@ -146,7 +146,8 @@ class RaftHostTest extends CountingHosts {
         Spin.until(() -> add(1, 7) > 0 && hosts.leader(7).status().firstIndex() > 1);
         hosts.start(3);
         hosts.start(4);
-        Spin.until(() -> hosts.host(1).hosts().size() == 4 && hosts.host(2).hosts().size() == 4);
+        Spin.until(
+                () -> hosts.host(1).hosts().size() == 4 && hosts.host(2).hosts().size() == 4);
 
         move(1, 3);
         assertThat(directory.resolve("host-1/groups/7")).doesNotExist();

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Role;
+import io.balsa.disk.Disk;
 import io.balsa.monitoring.Metric;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Background;
@@ -86,6 +87,17 @@ public final class TestHosts implements AutoCloseable {
     public RaftHost start(final NodeConfig config) {
         running.put(config.nodeId(), RaftHost.launch(config, groupId -> machines.of(config.nodeId(), groupId)));
         return host(config.nodeId());
+    }
+
+    RaftHost start(final int hostId, final Disk disk) {
+        running.put(
+                hostId,
+                RaftHost.launch(
+                        new MachineEnvironment(disk, System::nanoTime),
+                        config(hostId).build(),
+                        groupId -> machines.of(hostId, groupId),
+                        FatalErrorPolicy.log()));
+        return host(hostId);
     }
 
     public void stop(final int hostId) {

@@ -40,6 +40,11 @@ public interface LoopStorage extends AutoCloseable {
     /** Passes the changes of this cycle to {@link #sync}, which the caller then wakes. Returns the amount of work. */
     int flush();
 
+    /** Returns whether no sync can complete until the disk has room. */
+    default boolean isOutOfRoom() {
+        return false;
+    }
+
     /** Does the work that depends on the time. */
     default void tick(final long nowNs) {}
 

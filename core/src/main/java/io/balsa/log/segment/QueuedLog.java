@@ -46,6 +46,7 @@ public final class QueuedLog implements ReplicaLog {
     /** Each element begins a step on this thread, while no sync runs, and returns the part for the sync thread. */
     private final Queue<Supplier<Runnable>> steps = new ArrayDeque<>();
 
+    private boolean waitsForRoom;
     private boolean isBehind;
     private long firstWaitingIndex;
 
@@ -64,6 +65,23 @@ public final class QueuedLog implements ReplicaLog {
         this.sync = sync;
         makeSpare = () -> log.makeSpare(0);
         writeHeader = log::flush;
+    }
+
+    /**
+     * Lets frames that do not fit on a full disk wait until the {@link SegmentAgent} has made a file, instead of failing. Their sync then
+     * stalls. The log still fails if they exceed the limit for waiting frames.
+     */
+    public void waitForRoom() {
+        waitsForRoom = true;
+    }
+
+    /** Returns whether frames {@linkplain #waitForRoom wait for room}. */
+    public boolean isOutOfRoom() {
+        return waiting.count() > 0 && mayWaitForRoom() && log.isSpareRefusedFor(waiting.offsetOf(1));
+    }
+
+    private boolean mayWaitForRoom() {
+        return waitsForRoom && waiting.lengthBytes() <= mostWaitingBytes;
     }
 
     @Override
@@ -88,7 +106,7 @@ public final class QueuedLog implements ReplicaLog {
 
     /** Returns whether {@link #doWork} has work to do. */
     public boolean isPending() {
-        return isBehind && !sync.isRequested();
+        return isBehind && !sync.isRequested() && !isOutOfRoom();
     }
 
     /** Starts the next step, or passes on what has waited for the last one. Returns the amount of work. */
@@ -106,7 +124,8 @@ public final class QueuedLog implements ReplicaLog {
             }
         } else {
             final int length = waiting.offsetOf(1);
-            sync.submit(log.wantSpareFor(length) ? () -> log.makeSpare(length) : writeHeader);
+            final Runnable makeRoom = mayWaitForRoom() ? makeSpare : () -> log.makeSpare(length);
+            sync.submit(log.wantSpareFor(length) ? makeRoom : writeHeader);
         }
         return 1;
     }
@@ -248,7 +267,7 @@ public final class QueuedLog implements ReplicaLog {
 
     @Override
     public boolean isBusy(final int bytes) {
-        return (isBehind || askForRoom(bytes)) && !canTake(bytes);
+        return (isBehind || askForRoom(bytes)) && !isOutOfRoom() && !canTake(bytes);
     }
 
     /** Returns whether the next file is overdue. The sync thread then creates it, which also slows down the arrival of entries. */

@@ -314,6 +314,13 @@ public final class SegmentedLog implements DurableLog {
         return !allocator.isSpareMade(0) && !allocator.refusal().isEmpty();
     }
 
+    /** Returns whether a frame needs a next file that could not be created. */
+    boolean isSpareRefusedFor(final int alignedLength) {
+        return tail.room() < alignedLength
+                && !allocator.isSpareMade(alignedLength)
+                && !allocator.refusal().isEmpty();
+    }
+
     /** Returns whether the log has neither failed nor been closed. */
     public boolean isUsable() {
         return !condition.hasFailed() && !condition.isClosed();

@@ -1,6 +1,7 @@
 package io.balsa.log.shared;
 
 import io.balsa.disk.Damage;
+import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.HostLayout;
@@ -66,6 +67,7 @@ public final class SharedLog implements LoopStorage {
             final NanoClock clock,
             final Runnable onSynced) {
         this(layout, loop, layout.logOf(loop), config, clock, onSynced);
+        parts.log().waitForRoom();
     }
 
     SharedLog(
@@ -261,7 +263,16 @@ public final class SharedLog implements LoopStorage {
     }
 
     @Override
+    public boolean isOutOfRoom() {
+        return parts.log().isOutOfRoom();
+    }
+
+    @Override
     public void tick(final long nowNs) {
+        if (isOutOfRoom()) {
+            // No round of the collector could end, and its requests would pile up.
+            return;
+        }
         collector.tick(nowNs);
         if (nowNs - peerIndexesNs >= PEER_INDEXES_NS && writer.writePeerIndexes(PEER_INDEXES_PER_TICK)) {
             peerIndexesNs = nowNs;
@@ -284,6 +295,10 @@ public final class SharedLog implements LoopStorage {
         final Throwable failure = sync.failure();
         if (failure != null) {
             LangUtil.rethrowUnchecked(failure);
+        }
+        if (isOutOfRoom()) {
+            throw new StorageException(
+                    "the log cannot be written: reason=" + files.whyNoRoom() + "; make room on the disk");
         }
     }
 

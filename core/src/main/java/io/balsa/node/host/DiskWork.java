@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.consensus.Raft;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
@@ -7,6 +8,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.FlightEvents;
+import io.balsa.node.events.NodeEvents;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -31,6 +33,8 @@ final class DiskWork {
     private final boolean worksInline;
     private long slowSyncNs;
     private int stalledTicks;
+    private boolean isOutOfRoom;
+    private long outOfRoomSinceNs;
 
     /** @param otherWork all disk work except syncs */
     DiskWork(
@@ -87,7 +91,14 @@ final class DiskWork {
     void tick(final long nowNs) {
         storage.tick(nowNs);
         final long syncStartNs = sync.syncStartNs();
-        if (syncStartNs != 0) {
+        final boolean hadRoom = !isOutOfRoom;
+        isOutOfRoom = storage.isOutOfRoom();
+        if (isOutOfRoom && hadRoom) {
+            outOfRoomSinceNs = nowNs;
+            NodeEvents.diskFull(nodeId, storage.files().whyNoRoom() + "; until then, it cannot store votes either");
+        } else if (isOutOfRoom) {
+            checkSyncTime(nowNs - outOfRoomSinceNs);
+        } else if (syncStartNs != 0) {
             checkSyncTime(nowNs - syncStartNs);
         }
     }
@@ -97,7 +108,13 @@ final class DiskWork {
             // A visit to all replicas is too slow for every tick.
             if (++stalledTicks * STALL_VISITS_PER_TICK >= replicas.size()) {
                 stalledTicks = 0;
-                replicas.forEach(replica -> replica.onSyncStalled(forNs));
+                replicas.forEach(replica -> {
+                    // On a full disk, a leader whose entries are durable can still answer queries.
+                    final Raft raft = replica.parts().raft();
+                    if (!isOutOfRoom || raft.status().persistedIndex() < raft.lastIndex()) {
+                        replica.onSyncStalled(forNs);
+                    }
+                });
             }
         }
     }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SharedLogTest {
     private static final String TEXT = "x".repeat(1_000);
+    private static final long LAST_TERM = 500;
 
     private final SimDisk disk = new SimDisk();
 
@@ -139,6 +140,51 @@ class SharedLogTest {
             assertThat(group.canTake(TEXT.length())).isTrue();
             assertThat(GroupImage.of(log.shared.open(1)).entries()).hasSize(1);
         }
+    }
+
+    @Test
+    void shouldHoldVotesBackUntilAFullDiskHasRoom() {
+        final List<Long> reported = new ArrayList<>();
+        try (TestLog log = new TestLog(disk)) {
+            final ReplicaLog group = voteBeyondTheReserve(log, reported).log();
+            assertThat(reported).doesNotContain(LAST_TERM);
+            assertThat(group.isFull(1)).isTrue();
+            assertThat(log.shared.isPending()).as("the loop may sleep").isFalse();
+            assertThatThrownBy(log.shared::syncNow).isInstanceOf(StorageException.class);
+
+            disk.heal();
+            log.run(100);
+
+            assertThat(reported).contains(LAST_TERM);
+            assertThat(group.canTake(TEXT.length())).isTrue();
+        }
+        try (TestLog log = new TestLog(disk)) {
+            assertThat(GroupImage.of(log.shared.open(1)).entries()).hasSize((int) LAST_TERM);
+        }
+    }
+
+    @Test
+    void shouldKeepAllReportedVotesWhenClosedWithoutRoom() {
+        final List<Long> reported = new ArrayList<>();
+        try (TestLog log = new TestLog(disk)) {
+            voteBeyondTheReserve(log, reported);
+        }
+        try (TestLog log = new TestLog(disk)) {
+            assertThat(log.shared.open(1).state().term()).isBetween(reported.get(reported.size() - 1), LAST_TERM - 1);
+        }
+    }
+
+    private ReplicaStorage voteBeyondTheReserve(final TestLog log, final List<Long> reported) {
+        final ReplicaStorage group = log.shared.create(1, MEMBERS);
+        log.listener = (groupId, sequence) -> reported.add(sequence);
+        disk.leaveRoom(0);
+        for (long term = 1; term <= LAST_TERM; term++) {
+            group.state().store(term, 2);
+            append(group.log(), term, "");
+            group.log().requestSync(term);
+            log.run(2);
+        }
+        return group;
     }
 
     @Test

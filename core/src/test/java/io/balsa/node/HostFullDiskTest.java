@@ -1,0 +1,64 @@
+package io.balsa.node;
+
+import static io.balsa.node.CountingMachine.ADD;
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.LeaderDiskFullException;
+import io.balsa.disk.DiskFullException;
+import io.balsa.disk.WatchedDisk;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Elections use up the last room in the log of host 1. */
+@Thorough
+class HostFullDiskTest extends CountingHosts {
+    private static final int GROUPS = 20;
+    private static final int LONE_GROUP = GROUPS;
+
+    private volatile boolean isFull;
+
+    @Test
+    void shouldRefuseWritesAndContinueWhenThereIsRoom() {
+        start(3, config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10).set(NodeSetting.SYNC_STALL_MS, 500));
+        hosts.stop(1);
+        final RaftHost host = hosts.start(1, WatchedDisk.of((operation, file) -> {
+            if (isFull
+                    && operation.equals("writeZeroes")
+                    && file.path().toString().endsWith(".tmp")) {
+                throw new DiskFullException("full");
+            }
+        }));
+        hosts.create(IntStream.range(0, GROUPS), 1, 2, 3);
+        hosts.create(IntStream.of(LONE_GROUP), 1);
+        addToAll(1);
+        isFull = true;
+
+        while (events.linesWith("cannot store votes").isEmpty()) {
+            assertThat(host.failure()).isNull();
+            await(CompletableFuture.allOf(IntStream.range(0, GROUPS)
+                            .mapToObj(hosts::leader)
+                            .map(leader ->
+                                    leader.transferLeadership(leader.status().leaderId() % 3 + 1))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .exceptionally(refused -> null));
+        }
+
+        assertThatThrownBy(() -> add(1, LONE_GROUP)).hasCauseInstanceOf(LeaderDiskFullException.class);
+        IntStream.of(host.groups())
+                .forEach(id -> assertThat(CountingMachine.countOf(host.group(id).query(ADD)))
+                        .isOne());
+        IntStream.range(0, GROUPS).forEach(this::addWhenAccepted);
+        isFull = false;
+        addWhenAccepted(LONE_GROUP);
+        Spin.until(() -> IntStream.of(host.groups()).allMatch(id -> machine(1, id).count == 2));
+    }
+
+    private void addWhenAccepted(final int groupId) {
+        Spin.until(() -> await(hosts.host(1).group(groupId).submit(ADD).handle((answer, error) -> error == null)));
+    }
+}
