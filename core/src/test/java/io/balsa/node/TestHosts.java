@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,16 +47,6 @@ public final class TestHosts implements AutoCloseable {
         this.settings = settings;
         founders = IntStream.rangeClosed(1, count).mapToObj(this::address).toArray(Member[]::new);
         IntStream.rangeClosed(1, count).forEach(this::start);
-    }
-
-    public static void await(final String what, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new AssertionError("waited in vain for " + what);
-            }
-            LockSupport.parkNanos(2_000_000);
-        }
     }
 
     public static <T> T await(final CompletableFuture<T> future) {
