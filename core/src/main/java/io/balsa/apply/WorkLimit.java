@@ -14,19 +14,21 @@ final class WorkLimit {
     /** Maximum number of entries or queries between two reads of the clock. Reading the clock can take as long as a short command. */
     private static final int MOST_PER_LOOK = 8;
 
-    /** A batch is slow if this many items use up its time. It then outweighs as many quick batches. */
+    /** A batch is slow if this many items use up its time. */
     private static final int FEW = 16;
-
-    /** Several slow batches are needed, because the first calls load classes, and a pause of the process can hit any call. */
-    private static final int MOST_SLOWNESS = 5 * FEW;
+    /** A slow batch counts with its length, but at most as this many time limits. */
+    private static final int LIMITS_PER_BATCH = 8;
+    /** Slow batches must add up to this many time limits, because the first calls load classes, and a pause can hit any call. */
+    private static final int MOST_LIMITS = 5 * LIMITS_PER_BATCH;
 
     private final int maxCount;
     private NanoClock clock = () -> 0;
     private long maxNs = Long.MAX_VALUE;
     private int count;
     private long startNs;
-    private boolean isOverTime;
-    private int slowness;
+    private long usedNs;
+    /** The time of the slow batches, less an allowance for each quick item. */
+    private long slowNs;
 
     /** @param maxCount maximum number of entries or queries, at least 1 */
     WorkLimit(final int maxCount) {
@@ -45,9 +47,12 @@ final class WorkLimit {
     /** Starts a batch. */
     void begin() {
         if (count > 0 && !isSlow()) {
-            slowness = isOverTime && count <= FEW ? slowness + FEW : Math.max(0, slowness - 1);
+            final boolean wasSlow = usedNs >= maxNs && count <= FEW;
+            slowNs = wasSlow
+                    ? slowNs + Math.min(usedNs, LIMITS_PER_BATCH * maxNs)
+                    : Math.max(0, slowNs - count * Math.min(slowNs, maxNs / FEW));
         }
-        isOverTime = false;
+        usedNs = 0;
         count = 0;
         startNs = clock.nanoTime();
     }
@@ -58,13 +63,13 @@ final class WorkLimit {
     }
 
     private boolean hasTime() {
-        isOverTime = clock.nanoTime() - startNs >= maxNs;
-        return !isOverTime;
+        usedNs = clock.nanoTime() - startNs;
+        return usedNs < maxNs;
     }
 
     /** Returns whether batches have repeatedly been slow. Once true, it stays true. */
     boolean isSlow() {
-        return slowness > MOST_SLOWNESS;
+        return slowNs / MOST_LIMITS > maxNs;
     }
 
     /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after every 8 entries. */

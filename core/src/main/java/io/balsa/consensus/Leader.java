@@ -131,6 +131,7 @@ final class Leader {
     void onRest(final long restingMask) {
         replication.skipHeartbeats();
         reads.skipLeaseRound();
+        heartbeatAtTick = clock.now();
         quorumAtTick = clock.now();
         for (long left = restingMask; left != 0; left &= left - 1) {
             tracker.progressAt(Long.numberOfTrailingZeros(left)).onHeard();

@@ -88,15 +88,25 @@ public final class Rest {
         return isDone;
     }
 
+    /** Returns whether this node leads, or its leader is present. */
+    public boolean isLed(final long presentMask) {
+        return roles.isLeader()
+                || isLeaderIn(presentMask)
+                || (state.leaderId() != 0 && tracker.slotOf(state.leaderId()) < 0);
+    }
+
+    /** Returns whether this node is led, has lost no entries, and waits for no read. */
+    public boolean isSteady(final long presentMask) {
+        return isLed(presentMask) && roles.lostEntries().mayVote() && reads.unansweredReadId() == 0;
+    }
+
     /**
-     * Returns how many ticks a node without a present leader only waits for its election timeout; 0 for any other node. As with
-     * {@link RaftStatus#quietTicks}, the owner may run these ticks later, but before the next input.
+     * Returns how many ticks an awake node only waits for its next heartbeat or its election timeout. As with {@link RaftStatus#quietTicks},
+     * the owner may run these ticks later, but before the next input.
      */
-    public long leaderlessTicks(final long presentMask) {
+    public long quietTicks() {
         final ElectionTimer timer = roles.timer();
-        final int slot = tracker.slotOf(state.leaderId());
-        final boolean isLed = roles.isLeader() || (slot < 0 ? state.leaderId() != 0 : (presentMask >>> slot & 1) != 0);
-        return isLed ? 0 : Math.max(0, timer.dueAtTick() - timer.now() - 1);
+        return Math.max(0, (roles.isLeader() ? roles.leader().dueAtTick() : timer.dueAtTick()) - timer.now() - 1);
     }
 
     /** Handles {@link Output#sendRest}. It also counts as a heartbeat. */
@@ -151,7 +161,18 @@ public final class Rest {
         return drainWakes(output) || told || hasOutput;
     }
 
-    boolean ignoresTicks() {
+    /** After a {@link #drain}, lets a leader rest as if its heartbeat were due. Returns whether it has sent a message. */
+    public boolean beginEarly(final Output output, final long presentMask) {
+        if (!roles.isLeader() || isResting || isLeaseUsed || !canLeaderRest(presentMask)) {
+            return false;
+        }
+        // A resting follower would not answer the round that renews the lease.
+        final long round = roles.leader().reads().rounds().newest();
+        return (round == 0 || tracker.confirmedReadRound(tracker.slotOf(state.nodeId()), round) >= round)
+                && begin(output, presentMask);
+    }
+
+    public boolean ignoresTicks() {
         return isResting;
     }
 

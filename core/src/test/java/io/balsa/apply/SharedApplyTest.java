@@ -100,6 +100,20 @@ class SharedApplyTest {
         assertThat(answers).isEqualTo(expected);
     }
 
+    @Test
+    void shouldStayInTheLoopIfOnlyTheFirstCallsAreSlow() {
+        final Group group = new Group(false);
+        group.agent.limitTime(() -> nowNs, 1000);
+        group.atCommand = () -> nowNs += group.sequence <= 15 ? 2000 : 1;
+
+        for (int i = 0; i < 100; i++) {
+            group.commit("a");
+            settle(0);
+        }
+
+        assertThat(group.turns).isNull();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void shouldKeepQueriesIntactWhileTheirQueuesGrow(final long seed) {

@@ -90,7 +90,7 @@ public final class DutyCycle implements Agent {
         work += replicas.drain(nowNs);
         peers.flush();
         work += disk.startSync();
-        work += rest.endOn(replicas.apply(), nowNs);
+        work += rest.endOn(replicas.apply(nowNs), nowNs);
         work += clients.answer(nowNs);
         replicas.onAnswersSent();
         work += rest.endOn(disk.doWorkInline(), nowNs);

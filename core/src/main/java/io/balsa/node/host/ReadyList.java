@@ -62,7 +62,7 @@ final class ReadyList {
             final Slot next = slot.nextWoken;
             slot.nextWoken = null;
             slot.isWoken.getAndSet(false);
-            add(slot);
+            slot.markReady();
             slot = next;
         }
     }

@@ -7,6 +7,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaTable;
+import io.balsa.node.replica.Routine;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop.
  */
 final class Replicas implements ReplicaTable {
-    /** All replicas together may apply entries for the length of a tick divided by this number, in one cycle. */
+    /** All replicas together may apply entries for at least the length of a tick divided by this number, in one cycle. */
     private static final int APPLY_SHARES_PER_TICK = 2;
 
     private final Int2ObjectHashMap<Slot> slots = new Int2ObjectHashMap<>();
@@ -33,8 +34,11 @@ final class Replicas implements ReplicaTable {
     private final ReadyList ready;
     private final TickList ticks;
     private final long applyLimitNs;
+    private final int electionTicks;
     private @Nullable BiConsumer<Replica, Throwable> onFailure;
     private @Nullable Slot sole;
+    private int lastGroupId;
+    private long aloneFromTick;
 
     // How many slots of the ready list have had each step in this cycle.
     private int begun;
@@ -44,7 +48,8 @@ final class Replicas implements ReplicaTable {
     Replicas(final NodeConfig config, final NanoClock clock, final Runnable wakeLoop) {
         this.clock = clock;
         ready = new ReadyList(wakeLoop);
-        ticks = new TickList(config.getInt(NodeSetting.ELECTION_TICKS));
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        ticks = new TickList(electionTicks);
         applyLimitNs = LeadershipNotice.tickNs(config) / APPLY_SHARES_PER_TICK;
     }
 
@@ -66,8 +71,9 @@ final class Replicas implements ReplicaTable {
         return events;
     }
 
-    int readyCount() {
-        return ready.size();
+    /** Returns whether only one replica has had turns for an election timeout. */
+    boolean isAlone() {
+        return ticks.count() >= aloneFromTick;
     }
 
     int awakeCount() {
@@ -156,10 +162,13 @@ final class Replicas implements ReplicaTable {
         for (; begun < ready.size(); begun++) {
             final Slot slot = ready.get(begun);
             slot.hasWorked = false;
+            if (slot.groupId() != lastGroupId) {
+                lastGroupId = slot.groupId();
+                aloneFromTick = ticks.count() + electionTicks;
+            }
             try {
                 if (slot.isRunning()) {
                     work += slot.replica().takeInApplied();
-                    slot.replica().compareExceptions();
                 }
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
@@ -194,6 +203,9 @@ final class Replicas implements ReplicaTable {
         ticks.beginTick(missedTicks);
         for (Slot slot = ticks.nextDue(); slot != null; slot = ticks.nextDue()) {
             ready.add(slot);
+            if (slot == sole) {
+                ticks.wake(slot);
+            }
             try {
                 slot.replica().tick(nowNs, missedTicks);
             } catch (final RuntimeException | Error e) {
@@ -215,9 +227,13 @@ final class Replicas implements ReplicaTable {
         return work;
     }
 
-    /** Applies entries until the time is used up. The remaining replicas go first in the next cycle. */
-    int apply() {
-        final long startNs = submitted > 1 ? clock.nanoTime() : 0;
+    /**
+     * Applies entries until the time is used up. The remaining replicas go first in the next cycle, and repeat all steps there. So a long
+     * cycle gets more time, or it would be followed by many others.
+     */
+    int apply(final long cycleNs) {
+        final long startNs = submitted > 1 ? clock.nanoTime() : cycleNs;
+        final long limitNs = applyLimitNs + startNs - cycleNs;
         int work = 0;
         while (applied < submitted) {
             final Slot slot = ready.get(applied++);
@@ -227,7 +243,7 @@ final class Replicas implements ReplicaTable {
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
             }
-            if (work > before && applied < submitted && clock.nanoTime() - startNs > applyLimitNs) {
+            if (work > before && applied < submitted && clock.nanoTime() - startNs > limitNs) {
                 break;
             }
         }
@@ -246,18 +262,9 @@ final class Replicas implements ReplicaTable {
             final Slot slot = ready.get(i);
             try {
                 if (slot.isRunning()) {
-                    final Replica replica = slot.replica();
-                    replica.publish();
-                    replica.parts().status().update(sync);
-                    slot.hasWorked |= slot == sole;
-                    final long restTicks = slot == sole || slot.hasRequests()
-                            ? 0
-                            : replica.rest().restTicks(nowNs);
-                    if (restTicks == 0 || replica.parts().raft().rest().isResting()) {
-                        ticks.schedule(slot, restTicks);
-                    } else {
-                        ticks.scheduleTimeout(slot, restTicks);
-                    }
+                    slot.replica().publish();
+                    slot.replica().parts().status().update(sync);
+                    planNextTurn(slot, nowNs);
                 }
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
@@ -267,6 +274,18 @@ final class Replicas implements ReplicaTable {
         begun = 0;
         submitted = 0;
         applied = 0;
+    }
+
+    private void planNextTurn(final Slot slot, final long nowNs) {
+        if (slot == sole) {
+            slot.hasWorked = true;
+            return;
+        }
+        final Routine routine = slot.replica().routine();
+        final boolean hasSkippedParts = routine.isOn();
+        final long sleepTicks = routine.endTurn(nowNs, slot.hasRequests());
+        slot.hasWorked = hasSkippedParts ? !routine.isOn() : slot.hasWorked;
+        ticks.schedule(slot, sleepTicks, routine.wakesByClock(), routine.isResting() || !routine.isOn());
     }
 
     private static int note(final Slot slot, final int work) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler> {
     /**
-     * While other groups are awake, a group takes at most this much, and one request more, per turn and per sync. The commands of the others
+     * While other groups are in use, a group takes at most this much, and one request more, per turn and per sync. The commands of the others
      * wait for the same sync, so a flood must not make it long.
      */
     private static final int SHARE_BYTES = 64 << 10;
@@ -80,7 +80,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         final Slot slot = replicas.slot(groupId);
         if (slot != null && slot.requests(pool).bytes() + length <= (pool.isExhausted() ? GRANTED_BYTES : limitBytes)) {
             slot.requests(pool).add(type, buffer, offset, length);
-            slot.markReady();
+            slot.markRoutine();
         } else {
             shedIds.add(connectionId);
             shedCount.incrementAndGet();
@@ -91,6 +91,9 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
 
     /** Passes the requests of one turn to a replica. Returns the amount of work. */
     int submit(final Slot slot, final long nowNs) {
+        if (!slot.hasRequests() && slot.replica().isInRoutine()) {
+            return 0;
+        }
         current = slot;
         return slot.replica().submit(this, nowNs);
     }
@@ -104,7 +107,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         final RecordQueue queue = slot.requests(pool);
         final RaftStatus raft = slot.replica().parts().raft().status();
         final long lastIndex = raft.lastIndex();
-        final boolean isAlone = replicas.awakeCount() <= 1 && replicas.readyCount() <= 1;
+        final boolean isAlone = replicas.isAlone();
         if (isAlone
                 || raft.persistedIndex() >= Math.min(lastIndex, slot.unsyncedFromIndex)
                 || !slot.replica().parts().raft().isLeader()) {

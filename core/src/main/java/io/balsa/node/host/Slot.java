@@ -38,12 +38,19 @@ final class Slot implements Schedule {
     boolean isQueued;
 
     long earliestVisitTick;
-    long alarmTick = TickList.NEVER;
+
+    // Fields of AlarmWheel
+    long alarmTick = AlarmWheel.NEVER;
+    int alarmNumber;
 
     Slot(final ReadyList ready, final TickList ticks, final GroupEvents events) {
         this.events = events;
         this.ready = ready;
         this.ticks = ticks;
+    }
+
+    int groupId() {
+        return groupId;
     }
 
     boolean isRunning() {
@@ -59,7 +66,7 @@ final class Slot implements Schedule {
     void start(final Replica started) {
         replica = started;
         groupId = started.parts().groupId();
-        ticks.schedule(this, 0);
+        ticks.wake(this);
         markReady();
     }
 
@@ -85,6 +92,14 @@ final class Slot implements Schedule {
 
     @Override
     public void markReady() {
+        if (replica != null) {
+            replica.onNews();
+        }
+        markRoutine();
+    }
+
+    @Override
+    public void markRoutine() {
         events.enter(groupId);
         ready.add(this);
     }

@@ -2,19 +2,16 @@ package io.balsa.node.host;
 
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which replicas a tick of the host visits. A resting replica costs nothing until its alarm or its next input.
+ * Decides which replicas a tick of the host visits. A sleeping replica costs nothing until its alarm or its next input.
  *
  * <p>If many replicas are awake, each tick visits only a share of them. Each core catches up with {@link #count} by itself.
  *
  * <p>Threading: the loop.
  */
 final class TickList {
-    static final long NEVER = Long.MAX_VALUE;
     /** Up to this number of awake replicas, each tick visits all of them. */
     private static final int LEAST_VISITS = 128;
 
@@ -22,7 +19,7 @@ final class TickList {
     private static final int MOST_ALARMS = 512;
 
     private final ArrayDeque<Slot> awake = new ArrayDeque<>();
-    private final PriorityQueue<Slot> alarms = new PriorityQueue<>(Comparator.comparingLong(slot -> slot.alarmTick));
+    private final AlarmWheel alarms = new AlarmWheel();
     private final int longestGapTicks;
     /** Number of ticks that the host has run. */
     private long tick;
@@ -40,44 +37,31 @@ final class TickList {
         return tick;
     }
 
-    /** @param restTicks through how many ticks the replica rests: 0 if it is awake, {@link #NEVER} until its next input */
-    void schedule(final Slot slot, final long restTicks) {
-        if (restTicks == 0) {
-            wake(slot);
-            return;
-        }
-        slot.isAwake = false;
-        slot.earliestVisitTick = 0;
-        // An earlier alarm stays. It costs one needless visit, which is cheaper than a search in the heap.
-        if (restTicks < slot.alarmTick - elapsedTicks - 1) {
-            cancelAlarm(slot);
-            slot.alarmTick = elapsedTicks + restTicks + 1;
-            alarms.add(slot);
-        }
-    }
-
     /**
-     * Like {@link #schedule}, for a replica that waits for a timeout of its core. The core counts no missed ticks, so on an overloaded
-     * loop the visits by the clock would come too early, again and again.
+     * Plans the next visit of a replica.
+     *
+     * @param sleepTicks through how many ticks it sleeps, {@link AlarmWheel#NEVER} until its next input
+     * @param byClock whether missed ticks count. The core counts none, so visits for its timeouts would come too early, again and again
+     * @param mayPostpone whether to drop an earlier visit
      */
-    void scheduleTimeout(final Slot slot, final long restTicks) {
-        schedule(slot, restTicks);
-        slot.earliestVisitTick = restTicks == NEVER ? 0 : tick + restTicks;
+    void schedule(final Slot slot, final long sleepTicks, final boolean byClock, final boolean mayPostpone) {
+        final long alarmTick = sleepTicks == AlarmWheel.NEVER ? sleepTicks : elapsedTicks + sleepTicks + 1;
+        if (sleepTicks == 0) {
+            wake(slot);
+        } else if (mayPostpone || (!slot.isAwake && alarmTick < slot.alarmTick)) {
+            slot.isAwake = false;
+            slot.earliestVisitTick = byClock ? 0 : tick + sleepTicks;
+            alarms.set(slot, alarmTick);
+        }
     }
 
     void remove(final Slot slot) {
         slot.isAwake = false;
-        cancelAlarm(slot);
+        alarms.remove(slot);
     }
 
-    private void cancelAlarm(final Slot slot) {
-        if (slot.alarmTick != NEVER) {
-            alarms.remove(slot);
-            slot.alarmTick = NEVER;
-        }
-    }
-
-    private void wake(final Slot slot) {
+    void wake(final Slot slot) {
+        alarms.set(slot, AlarmWheel.NEVER);
         slot.isAwake = true;
         if (!slot.isQueued) {
             slot.isQueued = true;
@@ -85,17 +69,15 @@ final class TickList {
         }
     }
 
-    /** Begins a tick of the host. The caller then visits each slot of {@link #nextDue}. */
+    /** Begins a tick of the host. The caller then visits each slot of {@link #nextDue}, and plans its next visit. */
     void beginTick(final long missedTicks) {
         elapsedTicks += 1 + missedTicks;
         int left = MOST_ALARMS;
-        while (left > 0 && !alarms.isEmpty() && alarms.element().alarmTick <= elapsedTicks) {
-            final Slot slot = alarms.remove();
+        Slot slot;
+        while (left > 0 && (slot = alarms.poll(elapsedTicks)) != null) {
             if (tick < slot.earliestVisitTick) {
-                slot.alarmTick = elapsedTicks + slot.earliestVisitTick - tick;
-                alarms.add(slot);
+                alarms.set(slot, elapsedTicks + slot.earliestVisitTick - tick);
             } else {
-                slot.alarmTick = NEVER;
                 wake(slot);
                 left--;
             }
@@ -105,7 +87,7 @@ final class TickList {
         // begin to rest.
         visitsPerTick = Math.max(awake.size() / longestGapTicks + 1, visitsPerTick - 1 - visitsPerTick / LEAST_VISITS);
         // A late tick makes up for the missed visits, because the followers on other hosts have kept counting.
-        visitsLeft = (int) Math.min(awake.size(), Math.max(LEAST_VISITS, visitsPerTick) * (1 + missedTicks));
+        visitsLeft = (int) Math.min(awake.size(), Math.max(LEAST_VISITS, visitsPerTick * (1 + missedTicks)));
     }
 
     @Nullable
@@ -113,9 +95,9 @@ final class TickList {
         while (visitsLeft > 0) {
             visitsLeft--;
             final Slot slot = awake.remove();
-            slot.isQueued = slot.isAwake;
-            if (slot.isQueued) {
-                awake.add(slot);
+            slot.isQueued = false;
+            if (slot.isAwake) {
+                slot.isAwake = false;
                 return slot;
             }
         }
@@ -126,11 +108,10 @@ final class TickList {
         return awake.size();
     }
 
-    /** Returns how many of the next ticks visit no replica. */
+    /** Returns a number of next ticks that visit no replica. */
     long quietTicks() {
-        if (!awake.isEmpty()) {
-            return 0;
-        }
-        return alarms.isEmpty() ? NEVER : Math.max(0, alarms.element().alarmTick - elapsedTicks - 1);
+        return awake.isEmpty()
+                ? Math.max(0, alarms.quietUntil(elapsedTicks + 1 + longestGapTicks) - elapsedTicks - 1)
+                : 0;
     }
 }

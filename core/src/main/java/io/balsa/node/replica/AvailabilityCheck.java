@@ -98,6 +98,7 @@ final class AvailabilityCheck {
         return gracefulStop.isAsked()
                 || adminRequests.isUnderWay()
                 || preferredLeader.isWaiting(handOver)
+                || stuckCommits.isCounting()
                 || rejectsWrites();
     }
 

@@ -136,6 +136,16 @@ final class ExceptionComparison implements ExceptionCountHandler {
         }
     }
 
+    /** Returns whether a peer has asked about entries that this node has not applied yet. */
+    boolean owesAnswer() {
+        for (final Peer peer : peers) {
+            if (peer.question != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the index from which a peer had other exceptions than this node, 0 if no difference is known. */
     long differentIndex(final int peerId) {
         final Peer peer = peer(peerId);

@@ -18,7 +18,6 @@ import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.Addresses;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
-import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.ClientRequests;
@@ -71,6 +70,8 @@ public final class Replica {
     private final SpareFollowers spares;
     private final OutputRouter output;
     private final AvailabilityCheck availability;
+    /** Null on a {@code RaftNode}. */
+    private final @Nullable Routine routine;
     /** Null if the state machine runs in the duty cycle. */
     private @Nullable ApplyTurns turns;
 
@@ -135,8 +136,11 @@ public final class Replica {
         addresses = host.addresses();
         parts.status().useAddresses(addresses::members);
         availability = new AvailabilityCheck(parts, host, requests, reads);
-        rest = new ReplicaRest(
-                parts, leadership, clock, availability, host.clock().nanoTime());
+        rest = new ReplicaRest(parts, leadership, clock);
+        routine = hasGroups
+                ? new Routine(
+                        parts, leadership, clock, availability, host.clock().nanoTime())
+                : null;
         parts.status().update(raft);
         tellMembers(raft.membership());
     }
@@ -162,19 +166,18 @@ public final class Replica {
                 || parts.snapshots().isPending();
     }
 
-    /** Takes the state back from the apply thread if that thread has finished its turn. Returns the amount of work. */
+    /** Takes the state back from the apply thread if that thread has finished its turn, and compares its exceptions. Returns the amount of work. */
     public int takeInApplied() {
         parts.tickCore();
+        if (isInRoutine()) {
+            return 0;
+        }
         final int work = turns == null ? 0 : turns.takeBack();
         if (isStateTickOwed) {
             tickState();
         }
-        return work;
-    }
-
-    /** Compares the exceptions of the state machine with those of the other members. */
-    public void compareExceptions() {
         parts.states().exceptions().doWork();
+        return work;
     }
 
     /**
@@ -186,14 +189,21 @@ public final class Replica {
         final long lastIndex = raft.lastIndex();
         final int taken = requests.startCycle() + batch.applyAsInt(requests);
         stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
-        return taken + parts.adminRequests().doWork();
+        if (routine != null && taken != raft.lastIndex() - lastIndex) {
+            routine.interrupt();
+        }
+        return isInRoutine() ? taken : taken + parts.adminRequests().doWork();
     }
 
     /** Handles the end of a sync. */
     public void onPersisted(final long sequence) {
         parts.tickCore();
         raft.onPersisted(sequence);
-        parts.schedule().markReady();
+        // A shared log also reports a sync to ask for a compaction.
+        if (parts.log().unwantedIndex() > raft.status().baseIndex()) {
+            onNews();
+        }
+        parts.schedule().markRoutine();
         stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
     }
 
@@ -220,24 +230,17 @@ public final class Replica {
         availability.tick();
         parts.status()
                 .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
-        tickReports(nowNs);
+        if (routine == null) {
+            parts.reports().tick();
+        } else {
+            routine.tick(nowNs);
+        }
         originSearch.tick();
         tickState();
         parts.snapshots().tick();
         apply.tick();
         if (splits != null) {
             splits.tick();
-        }
-    }
-
-    private void tickReports(final long nowNs) {
-        final ReplicaLinks links = parts.links();
-        if (links == null) {
-            parts.reports().tick();
-        } else {
-            parts.reports().tickOnLinks(rest.onTick(nowNs), links.router().reportTicks());
-            // The shared log takes these writes without waiting for the disk.
-            parts.peerIndexes().doWork();
         }
     }
 
@@ -254,20 +257,31 @@ public final class Replica {
      * notified first, because an outgoing message may help to elect another node.
      */
     public int drain(final long nowNs) {
-        leadership.update(nowNs);
-        spares.beforeDrain(nowNs);
-        final ReplicaLinks links = parts.links();
-        final boolean hasOutput = links == null ? raft.drain(output) : drainOrRest(links, nowNs);
-        return (hasOutput ? 1 : 0) + spares.afterDrain();
+        if (!isInRoutine()) {
+            leadership.update(nowNs);
+        }
+        if (routine == null) {
+            spares.beforeDrain(nowNs);
+            return (raft.drain(output) ? 1 : 0) + spares.afterDrain();
+        }
+        final boolean hasOutput = routine.drain(output, nowNs);
+        if (!routine.isOn()) {
+            // Sends a changed origin. The loop does this only for a sole replica.
+            peers.doWork(nowNs);
+        }
+        return hasOutput ? 1 : 0;
     }
 
-    private boolean drainOrRest(final ReplicaLinks links, final long nowNs) {
-        // The last tick may be long ago. A read round that began then would renew no lease.
-        raft.onClock(nowNs);
-        final boolean hasOutput = raft.rest().drain(output, links.presentMask(raft.membership()), links.areAllHosts());
-        // Sends a changed origin. The loop does this only for a sole replica.
-        peers.doWork(nowNs);
-        return hasOutput;
+    /** Returns whether the steps of this turn skip all parts that replication does not need. */
+    public boolean isInRoutine() {
+        return routine != null && routine.isOn();
+    }
+
+    /** Reports an input that ends the {@link Routine}. */
+    public void onNews() {
+        if (routine != null) {
+            routine.onNews();
+        }
     }
 
     /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */
@@ -280,6 +294,9 @@ public final class Replica {
      * than a tick, heartbeats would be late, and a leader would notice too late that its lease has ended.
      */
     public int apply() {
+        if (isInRoutine() && raft.commitIndex() == answerableIndex) {
+            return 0;
+        }
         if (poolIfSlow != null && apply.needsThread()) {
             turns = apply.runOn(poolIfSlow);
         }
@@ -290,6 +307,12 @@ public final class Replica {
         if (!apply.isLent()) {
             answerableIndex = apply.appliedIndex();
             stageTimes.reach(CommandStage.APPLIED, answerableIndex);
+        }
+        if (isInRoutine() && turns == null && !parts.snapshots().mayBeDue(answerableIndex)) {
+            return applied;
+        }
+        if (routine != null) {
+            routine.interrupt();
         }
         return applied
                 + (splits == null ? 0 : splits.doWork())
@@ -306,10 +329,16 @@ public final class Replica {
     /** Shows the results of this cycle to other threads. */
     public void publish() {
         final PublishedStatus status = parts.status();
+        if (isInRoutine()) {
+            status.update(raft);
+            status.update(apply);
+            return;
+        }
         status.update(parts.origin());
         status.update(raft);
         tellMembers(raft.membership());
-        status.update(apply, parts.snapshots());
+        status.update(apply);
+        status.update(parts.snapshots());
     }
 
     /** Publishes that the replica has stopped, notifies the leadership listeners, and fails the requests of operators. */
@@ -330,6 +359,11 @@ public final class Replica {
 
     public ReplicaRest rest() {
         return rest;
+    }
+
+    /** Only for a host with many groups. */
+    public Routine routine() {
+        return Objects.requireNonNull(routine);
     }
 
     public ReplicaParts parts() {

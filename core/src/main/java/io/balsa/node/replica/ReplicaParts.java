@@ -6,6 +6,7 @@ import io.balsa.apply.SessionTable;
 import io.balsa.apply.WitnessMachine;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.Role;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.network.FrameHandler;
@@ -151,12 +152,29 @@ public final class ReplicaParts {
     public Transport attach(final PeerRouter router, final HostServices host) {
         coreTick = schedule().ticks();
         codecs = router.codecs();
+        reports.storeAtOnce();
         links = router.add(
                 groupId(), newDispatcher(AnnouncementHandler.NONE, host.networkCounters()), new ReplicaLinks.Owner() {
                     @Override
                     public void markReady() {
                         tickCore();
                         schedule().markReady();
+                    }
+
+                    @Override
+                    public void markRoutine() {
+                        tickCore();
+                        schedule().markRoutine();
+                    }
+
+                    @Override
+                    public boolean isCandidate() {
+                        return raft.role() == Role.PRE_CANDIDATE;
+                    }
+
+                    @Override
+                    public boolean isFirstCandidate() {
+                        return Objects.requireNonNull(links).isFirstCandidate(raft.membership(), config.nodeId());
                     }
 
                     @Override
@@ -176,6 +194,9 @@ public final class ReplicaParts {
         final long missed = schedule().ticks() - coreTick;
         if (missed > 0) {
             coreTick += missed;
+            if (links != null && raft.rest().ignoresTicks()) {
+                return;
+            }
             for (long left = Math.min(missed, raft.status().config().maxElectionTicks()); left > 0; left--) {
                 raft.tick();
             }

@@ -5,6 +5,9 @@ public interface Schedule {
     /** Reports an input. Only the loop's thread may call this. */
     void markReady();
 
+    /** Like {@link #markReady}, for an input that does not end the {@link Routine}. It must arrive before the cycle drains the cores. */
+    void markRoutine();
+
     /** Reports work that the caller has already published, and wakes the loop. Any thread may call this. */
     void wakeUp();
 

@@ -311,6 +311,10 @@ final class SnapshotKeeper {
         failedIndex = isSupported ? 0 : index;
     }
 
+    boolean mayBeDue(final long appliedIndex) {
+        return appliedIndex >= Math.min(nextLookIndex, nextIndex) || requestedIndex != 0;
+    }
+
     private boolean isDue() {
         final DiskState state = apply.diskState();
         final long appliedIndex = apply.appliedIndex();

@@ -58,6 +58,11 @@ public final class SnapshotWork {
         return jobs.isUnderWay() || keeper.needsTicks() || exchange.needsTicks() || requests.needsTicks();
     }
 
+    /** Returns false if applying entries up to this index cannot have made a snapshot due. */
+    public boolean mayBeDue(final long appliedIndex) {
+        return keeper.mayBeDue(appliedIndex);
+    }
+
     /** Returns the handler for messages from other nodes. */
     public SnapshotMessageHandler messages() {
         return exchange;

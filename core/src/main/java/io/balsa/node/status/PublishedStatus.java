@@ -144,12 +144,18 @@ public final class PublishedStatus {
         set(Figure.FIRST_INDEX, raft.status().baseIndex() + 1);
         set(Figure.LAST_INDEX, raft.lastIndex());
         set(Figure.COMMIT_INDEX, raft.commitIndex());
-        membership.setRelease(raft.membership());
+        // Each store of a reference makes work for the garbage collector.
+        if (!raft.membership().equals(membership.getPlain())) {
+            membership.setRelease(raft.membership());
+        }
     }
 
-    public void update(final ApplyAgent apply, final SnapshotWork snapshots) {
+    public void update(final ApplyAgent apply) {
         set(Figure.APPLIED_INDEX, apply.appliedIndex());
         set(Figure.COMMAND_VERSION, apply.commandVersion());
+    }
+
+    public void update(final SnapshotWork snapshots) {
         set(Figure.SNAPSHOT_INDEX, snapshots.newestIndex());
         set(Figure.FAILED_SNAPSHOT_INDEX, snapshots.failedIndex());
     }

@@ -43,7 +43,7 @@ class TurnsTest {
 
         final List<Slot> slots = slots(count);
         final Map<Slot, Long> visitedAt = new HashMap<>();
-        slots.forEach(slot -> ticks.schedule(slot, 0));
+        slots.forEach(ticks::wake);
         long longestGap = 0;
 
         for (int round = 0; round < 60; round++) {
@@ -53,35 +53,58 @@ class TurnsTest {
             for (final Slot slot : due) {
                 longestGap = Math.max(longestGap, slot.ticks() - visitedAt.getOrDefault(slot, 0L));
                 visitedAt.put(slot, slot.ticks());
-                ticks.schedule(slot, round > 30 ? TickList.NEVER : 0);
+                ticks.schedule(slot, round > 30 ? AlarmWheel.NEVER : 0, true, true);
             }
         }
 
         assertThat(longestGap).isLessThan(ELECTION_TICKS / 2);
-        assertThat(ticks.quietTicks()).isEqualTo(TickList.NEVER);
+        assertThat(ticks.quietTicks()).isGreaterThan(ELECTION_TICKS / 4);
+        assertThat(ticks.awakeCount()).isZero();
     }
 
     @Test
     void shouldCountMissedTicksForTimersButNotForTimeouts() {
         final List<Slot> slots = slots(2);
-        ticks.schedule(slots.get(0), 2);
-        ticks.scheduleTimeout(slots.get(1), 2);
+        ticks.schedule(slots.get(0), 2, true, true);
+        ticks.schedule(slots.get(1), 2, false, true);
 
         ticks.beginTick(100);
         assertThat(tick()).containsExactly(slots.get(0));
-        assertThat(tick()).containsExactlyElementsOf(slots);
+        assertThat(tick()).containsExactly(slots.get(1));
     }
 
     @Test
-    void shouldVisitARestingReplicaAtItsEarliestAlarm() {
+    void shouldVisitABusyReplicaAtItsEarliestAlarm() {
         final List<Slot> slots = slots(2);
         for (final long restTicks : new long[] {9, 2, 5}) {
-            slots.forEach(slot -> ticks.schedule(slot, restTicks));
+            slots.forEach(slot -> ticks.schedule(slot, restTicks, true, false));
         }
         ticks.remove(slots.get(1));
 
         assertThat(ticks.quietTicks()).isEqualTo(2);
         assertThat(List.of(tick(), tick(), tick())).containsExactly(List.of(), List.of(), slots.subList(0, 1));
+    }
+
+    @Test
+    void shouldRingEachAlarmOnceAndOnTime() {
+        final Random random = new Random(1);
+        final AlarmWheel wheel = new AlarmWheel();
+        final List<Slot> slots = slots(50);
+        final Map<Slot, Long> model = new HashMap<>();
+
+        for (long tick = 0; tick < 100_000; tick += random.nextInt(100) == 0 ? 3000 : 1) {
+            final long now = tick;
+            for (Slot slot = wheel.poll(now); slot != null; slot = wheel.poll(now)) {
+                assertThat(model.remove(slot)).isLessThanOrEqualTo(now);
+            }
+            final Slot removed = slots.get(random.nextInt(slots.size()));
+            wheel.remove(removed);
+            model.remove(removed);
+            final Slot moved = slots.get(random.nextInt(slots.size()));
+            model.put(moved, now + 1 + random.nextInt(20) + 2048L * random.nextInt(3));
+            wheel.set(moved, model.get(moved));
+            assertThat(model.values()).allMatch(due -> due > now && due >= wheel.quietUntil(now + 10));
+        }
     }
 
     @Test

@@ -120,6 +120,11 @@ public final class LeadershipNotice {
         return listeners.isEmpty() || !raft.isLeader() || raft.status().holdsLease(timeNs + gapNs);
     }
 
+    /** Returns whether {@link #update} must watch a lease. */
+    public boolean needsTurns() {
+        return raft.isLeader() && !listeners.isEmpty();
+    }
+
     /** Notifies the listeners that the node stops. */
     public void close() {
         tell(NOT_LEADING);

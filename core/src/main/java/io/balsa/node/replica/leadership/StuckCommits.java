@@ -59,6 +59,11 @@ public final class StuckCommits {
         return patienceTicks > 0 && ticks > patienceTicks + hearingTicks;
     }
 
+    /** Returns whether several ticks have found no progress toward a commit. */
+    public boolean isCounting() {
+        return ticks > hearingTicks / 4;
+    }
+
     /** Handles a tick. */
     public void tick(final HandOver handOver) {
         final Raft raft = handOver.raft();

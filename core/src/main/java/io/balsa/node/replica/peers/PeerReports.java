@@ -77,6 +77,9 @@ public final class PeerReports implements IndexReportHandler {
     private long ownIndex;
     private long ticks;
     private long dueTick;
+    private boolean storesAtOnce;
+    /** The index that was committed and durable at the last tick. */
+    private long seenIndex;
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
@@ -105,6 +108,11 @@ public final class PeerReports implements IndexReportHandler {
         newPeers.withholdPayloadsFrom(this::isWitness);
     }
 
+    /** Stores each reported index in the duty cycle. A shared log takes such writes without waiting for the disk. */
+    public void storeAtOnce() {
+        storesAtOnce = true;
+    }
+
     public void tick() {
         tick(1, 0, true);
     }
@@ -120,6 +128,7 @@ public final class PeerReports implements IndexReportHandler {
 
     private void tick(final long elapsedTicks, final int leastTicks, final boolean repeatsZone) {
         ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
+        seenIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
         ticks += elapsedTicks;
         final boolean isDue = ticks >= dueTick;
         if (isDue) {
@@ -142,16 +151,21 @@ public final class PeerReports implements IndexReportHandler {
         }
     }
 
-    /** Returns the ticks until a connected peer must get a report, {@link Long#MAX_VALUE} if none is open. */
+    /** Returns the ticks from the last tick until a report is due, {@link Long#MAX_VALUE} if none is open. */
     public long quietTicks() {
-        long quiet = Long.MAX_VALUE;
+        long quiet = raft.commitIndex() > seenIndex ? untilDueTicks() : Long.MAX_VALUE;
         for (int i = 0; i < known.size(); i++) {
             final Peer peer = known.get(i);
             if (peer.toldIndex < ownIndex && peers != null && peers.versionWith(peer.nodeId) != ProtocolVersions.NONE) {
-                quiet = Math.min(quiet, peer.toldIndex == UNTOLD ? 0 : dueTick - ticks);
+                quiet = Math.min(quiet, peer.toldIndex == UNTOLD ? 0 : untilDueTicks());
             }
         }
         return quiet;
+    }
+
+    /** Returns the ticks from the last tick until newly committed entries are reported. */
+    public long untilDueTicks() {
+        return dueTick - ticks;
     }
 
     private @Nullable Peer find(final int peerId) {
@@ -258,6 +272,9 @@ public final class PeerReports implements IndexReportHandler {
         // unknown origin would match every origin.
         if (peer.heardOrigin == origins.of(nodeId).number() && peer.heardIndex > peer.held.get()) {
             peer.held.set(peer.heardIndex);
+            if (storesAtOnce) {
+                indexes.doWork();
+            }
         }
     }
 }

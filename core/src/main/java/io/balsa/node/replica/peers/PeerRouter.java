@@ -1,10 +1,16 @@
 package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
+import io.balsa.codec.sbe.peer.AppendReplyDecoder;
+import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.HeartbeatDecoder;
+import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.HostBeatEncoder;
+import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
+import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
@@ -19,9 +25,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
@@ -60,7 +66,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
-    private final Queue<ReplicaLinks> candidates = new ArrayDeque<>();
+    private final Deque<ReplicaLinks> candidates = new ArrayDeque<>();
     private final PeerCodecs codecs = new PeerCodecs();
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
@@ -174,7 +180,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     @Override
     public void onPartReceived(final int from, final int templateId, final int groupId) {
         final ReplicaLinks replica = replicas.get(groupId);
-        if (replica != null && tryHear(replica, from)) {
+        if (replica != null && tryHear(replica, from, templateId)) {
             replica.handler.onPartReceived(from, templateId);
         }
     }
@@ -189,7 +195,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         try {
             final boolean isLinked = templateId != LinkDecoder.TEMPLATE_ID
                     && templateId != AnnouncementDecoder.TEMPLATE_ID
-                    && tryHear(replica, from);
+                    && tryHear(replica, from, templateId);
             return isLinked
                     ? replica.handler.onFrame(from, buffer, offset, length)
                     : onUnlinked(replica, from, buffer, offset, length);
@@ -199,7 +205,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         }
     }
 
-    private static boolean tryHear(final ReplicaLinks replica, final int from) {
+    private static boolean tryHear(final ReplicaLinks replica, final int from, final int templateId) {
         final ReplicaLinks.Link link = replica.find(from);
         if (link == null || !link.isOpen) {
             return false;
@@ -207,8 +213,26 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (link.pulse != null) {
             link.pulse.onHeard();
         }
-        replica.owner.markReady();
+        if (isRoutine(link, templateId)) {
+            replica.owner.markRoutine();
+        } else {
+            link.hasHeardReport |= templateId == IndexReportDecoder.TEMPLATE_ID;
+            replica.owner.markReady();
+        }
         return true;
+    }
+
+    private static boolean isRoutine(final ReplicaLinks.Link link, final int templateId) {
+        return switch (templateId) {
+            case AppendRequestDecoder.TEMPLATE_ID,
+                    AppendReplyDecoder.TEMPLATE_ID,
+                    HeartbeatDecoder.TEMPLATE_ID,
+                    HeartbeatReplyDecoder.TEMPLATE_ID,
+                    RestDecoder.TEMPLATE_ID -> true;
+            // The first report also brings the peer's command version.
+            case IndexReportDecoder.TEMPLATE_ID -> link.hasHeardReport;
+            default -> false;
+        };
     }
 
     /** Handles a message that does not pass through an open link. */
@@ -302,11 +326,15 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     private void tick(final long elapsedNs) {
         watchedAtNs.setRelease(tickAtNs);
-        for (electionsLeft = ELECTIONS_PER_TICK; electionsLeft > 0 && !candidates.isEmpty(); electionsLeft--) {
+        electionsLeft = ELECTIONS_PER_TICK;
+        while (electionsLeft > 0 && !candidates.isEmpty()) {
             final ReplicaLinks replica = candidates.remove();
             replica.awaitsElection = false;
-            replica.mayCampaign = true;
-            replica.owner.markReady();
+            if (replica.owner.isCandidate()) {
+                electionsLeft--;
+                replica.mayCampaign = true;
+                replica.owner.markReady();
+            }
         }
         sinceBeatNs += elapsedNs;
         final boolean isBeatDue = sinceBeatNs >= beatNs;
@@ -375,7 +403,12 @@ public final class PeerRouter implements FrameHandler, Transport {
             replica.mayCampaign = true;
         } else if (!replica.awaitsElection) {
             replica.awaitsElection = true;
-            candidates.add(replica);
+            // If all hosts served their groups in the same order, they would split the votes of each group.
+            if (replica.owner.isFirstCandidate()) {
+                candidates.addFirst(replica);
+            } else {
+                candidates.addLast(replica);
+            }
         }
         return replica.mayCampaign;
     }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Hashing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class ReplicaLinks implements Transport {
 
         boolean isOpen;
         boolean isTold;
+        boolean hasHeardReport;
         boolean isWaiting;
 
         /** Whether the group has waited, and may now send one body even into a long queue. */
@@ -62,6 +64,15 @@ public final class ReplicaLinks implements Transport {
     public interface Owner {
         /** Gives the replica a turn. */
         void markReady();
+
+        /** Gives the replica a turn for a message that only its core and its log need to see. */
+        void markRoutine();
+
+        /** Returns whether the replica still wants to begin an election. */
+        boolean isCandidate();
+
+        /** See {@link ReplicaLinks#isFirstCandidate}. */
+        boolean isFirstCandidate();
 
         /** Stops the replica, because it has failed to handle an input. */
         void fail(Throwable error);
@@ -134,8 +145,16 @@ public final class ReplicaLinks implements Transport {
         return result;
     }
 
-    public boolean isAlone() {
-        return links.isEmpty();
+    /** Returns whether an election must wait for a link, or for its turn. */
+    public boolean holdsElectionBack() {
+        return links.isEmpty() || awaitsElection;
+    }
+
+    /** Returns true on one of the present members. The choice depends on the group, so each host gets its share. */
+    public boolean isFirstCandidate(final Membership members, final int nodeId) {
+        final long present = presentMask(members);
+        final int rank = Long.bitCount(present & ((1L << members.slotOf(nodeId)) - 1));
+        return Math.floorMod(Hashing.hash(groupId), Long.bitCount(present) + 1) == rank;
     }
 
     public PeerRouter router() {

@@ -332,6 +332,21 @@ class PeerRouterTest {
         }
 
         @Override
+        public void markRoutine() {
+            markReady();
+        }
+
+        @Override
+        public boolean isCandidate() {
+            return true;
+        }
+
+        @Override
+        public boolean isFirstCandidate() {
+            return false;
+        }
+
+        @Override
         public void markReady() {
             isReady = true;
         }
