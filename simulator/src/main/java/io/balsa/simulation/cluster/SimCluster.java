@@ -1,6 +1,5 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Moments;
@@ -62,7 +61,7 @@ public final class SimCluster {
     private final List<SimGuest> guests = new ArrayList<>();
     private final List<SimCaller> callers = new ArrayList<>();
     private final Map<Integer, Checkers> groupCheckers = new HashMap<>();
-    private @Nullable SimHosts hosts;
+    private SimHosts hosts = new SimNodes(this);
 
     /**
      * Creates a cluster that has not started yet.
@@ -116,9 +115,8 @@ public final class SimCluster {
         // A wrong state may be gone after a few cycles. Checks after every cycle make a run take 1.5 times as long.
         final boolean isClose = random("watch", 0).happens(0.1);
         for (int nodeId = 1; nodeId <= nodeCount; nodeId++) {
-            final NodeWatch watch = new NodeWatch(nodeId, scheduler, checkers, moments, trace, isClose);
-            watches.add(watch);
-            machines.add(new SimMachine(nodeId, this, watch));
+            watches.add(new NodeWatch(nodeId, scheduler, checkers, moments, trace, isClose));
+            machines.add(new SimMachine(nodeId, this));
         }
         for (int i = 1; i <= writers + readers; i++) {
             addClient(i > writers);
@@ -312,16 +310,15 @@ public final class SimCluster {
     }
 
     private Checkers checkersOf(final SimMessage message) {
-        return hosts == null ? checkers : checkers(PeerMessage.groupId(message.buffer(), 0, message.length()));
+        return hosts.checkersOf(message);
     }
 
-    /** Returns null if each machine runs a node with one group. */
-    public @Nullable SimHosts hosts() {
+    public SimHosts hosts() {
         return hosts;
     }
 
     public List<? extends ClientProcess> clientProcesses() {
-        return hosts == null ? clients : hosts.clients();
+        return hosts.clients();
     }
 
     public Moments moments() {

@@ -1,24 +1,41 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.node.SteppedHost;
+import io.balsa.node.Environment;
+import io.balsa.node.FatalErrorPolicy;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.SteppedAgents;
 import io.balsa.simulation.fault.Fault;
-import io.balsa.statemachine.StateMachine;
+import io.balsa.simulation.network.SimMessage;
+import io.balsa.simulation.safety.Checkers;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Takes the place of the single group in a cluster whose machines run hosts with many groups. */
+/** What the machines of a cluster run: nodes with one group, or hosts with many. */
 public interface SimHosts {
-    StateMachine newStateMachine(SimMachine machine, int groupId);
+    /** A node or a host that is ready to start. */
+    record Program(Supplier<SteppedAgents> launch, boolean hasStateOnDisk) {}
 
-    /** Checks the replicas of a host after its start, and after each cycle. */
-    void look(SimMachine machine, SteppedHost host);
+    Program program(SimMachine machine, Environment environment, NodeConfig config, FatalErrorPolicy policy);
 
-    /** A process has ended within a cycle. */
-    void onDied(SimMachine machine);
+    /** @param look calls {@link #look}, and ends the process if that throws */
+    void onStart(SimMachine machine, SteppedAgents started, Runnable look);
+
+    /** Returns false if one {@link #look} after several cycles is enough. */
+    boolean checksEachCycle(SimMachine machine);
+
+    /** Checks the replicas on a machine. */
+    void look(SimMachine machine, SteppedAgents running);
+
+    /** A process has ended within a cycle, or without agents during its start. */
+    Ending onDied(SimMachine machine, @Nullable SteppedAgents agents, Throwable reason);
+
+    Checkers checkersOf(SimMessage message);
 
     /** Repairs the damage that a host complains about. Returns false if there is no such damage. */
     boolean mend(SimMachine machine, Throwable complaint);
 
-    /** Starts a fault that concerns groups. Returns false for the faults of networks, machines and clients. */
+    /** Starts a fault that needs a choice among groups. Returns false for other faults. */
     boolean strike(Fault fault);
 
     List<? extends ClientProcess> clients();

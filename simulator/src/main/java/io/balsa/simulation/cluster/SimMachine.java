@@ -1,6 +1,5 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.apply.JournaledMachine;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.ProtocolVersions;
@@ -14,17 +13,10 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.DiskTrouble;
 import io.balsa.simulation.fault.Effect;
 import io.balsa.simulation.fault.FaultKind;
-import io.balsa.simulation.safety.NodeWatch;
-import io.balsa.simulation.service.AlarmMachine;
-import io.balsa.simulation.service.BulkyMachine;
 import io.balsa.simulation.service.CommandTrouble;
 import io.balsa.simulation.service.RegisterMachine;
-import io.balsa.simulation.service.ServiceMachines;
-import io.balsa.simulation.service.SessionMachine;
-import io.balsa.simulation.settings.SimLoad;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimSockets;
-import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.UnknownVersionException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -44,7 +36,6 @@ public final class SimMachine implements RegisterMachine.Listener {
     private final SimCluster cluster;
     private final SimRandom random;
     private final SimClock clock;
-    private final NodeWatch watch;
     private final DiskTrouble diskTrouble;
     private final CommandTrouble commandTrouble;
     private final MachineDamage damage;
@@ -61,10 +52,9 @@ public final class SimMachine implements RegisterMachine.Listener {
     private int starts;
     private int mostSegments;
 
-    SimMachine(final int nodeId, final SimCluster cluster, final NodeWatch watch) {
+    SimMachine(final int nodeId, final SimCluster cluster) {
         this.nodeId = nodeId;
         this.cluster = cluster;
-        this.watch = watch;
         random = cluster.random("machine", nodeId);
         diskTrouble = new DiskTrouble(cluster.effects(), () -> cluster.moments().on(Moment.READ_REFUSED, nodeId));
         damage = new MachineDamage(this, cluster, cluster.random("machine faults", nodeId));
@@ -192,44 +182,18 @@ public final class SimMachine implements RegisterMachine.Listener {
         starts++;
         diskTrouble.onStart(disk);
         disk.limitTo(cluster.settings().diskBytes());
-        final SimProcess started = new SimProcess(cluster, this, watch);
+        final SimProcess started = new SimProcess(cluster, this);
         process = started;
         final SimSockets sockets = cluster.clientNetwork().join(SimSettings.hostOf(nodeId), started::wakeUp);
         final SimEnvironment environment =
                 new SimEnvironment(disk, clock, random, cluster.network(), sockets, started::wakeUp);
         started.start(environment, config);
         if (process == started) {
-            if (cluster.settings().hasListeners() && node() != null) {
-                started.listen(cluster.actingLeader().onStart(nodeId));
-            }
             damage.onStarted();
             if (starts > 1) {
                 cluster.trace().onFault(cluster.scheduler().nowNs(), nodeId, "restart", "start " + starts);
             }
         }
-    }
-
-    StateMachine newStateMachine() {
-        final SimLoad load = cluster.settings().load();
-        final int build = cluster.settings().builds().of(nodeId);
-        final ServiceMachines service = cluster.settings().service();
-        final StateMachine registers =
-                new RegisterMachine(service == null ? build : 0, load.registers(), load::responseBytes, this);
-        if (service != null) {
-            return service.create(nodeId, build, registers, disk);
-        }
-        if (cluster.settings().hasStateOnDisk()) {
-            return new JournaledMachine<>(
-                    new SessionMachine(
-                            new AlarmMachine(registers, 0), cluster.settings().maxSessions()),
-                    disk);
-        }
-        final StateMachine whole = load.stateBytes() == 0 ? registers : new BulkyMachine(registers, load.stateBytes());
-        return cluster.settings().hasAlarms()
-                ? new SessionMachine(
-                        new AlarmMachine(whole, cluster.settings().alarmsSince()),
-                        cluster.settings().maxSessions())
-                : whole;
     }
 
     @Override
@@ -330,7 +294,7 @@ public final class SimMachine implements RegisterMachine.Listener {
         configure();
         final SimProcess ended = process;
         if (ended != null) {
-            final SteppedNode closed = ended.node();
+            final SteppedNode closed = node();
             ended.close(() -> {
                 leave();
                 cluster.requests().onClosed(closed);
@@ -420,17 +384,9 @@ public final class SimMachine implements RegisterMachine.Listener {
         if (failed != process) {
             return;
         }
-        final Ending ending = failed.agents() instanceof SteppedHost
-                ? new Ending(reason, true, false)
-                : Ending.of(failed.node(), reason);
-        final Throwable cause = ending.root();
         leave();
-        final SimHosts hosts = cluster.hosts();
-        if (hosts != null) {
-            hosts.onDied(this);
-        } else if (failed.node() != null) {
-            watch.onDied(failed.node());
-        }
+        final Ending ending = cluster.hosts().onDied(this, failed.agents(), reason);
+        final Throwable cause = ending.root();
         if (cause instanceof SimViolation violation) {
             throw violation;
         }
@@ -445,7 +401,7 @@ public final class SimMachine implements RegisterMachine.Listener {
             cluster.settings().holdAt(nodeId, ProtocolVersions.NONE);
             configure();
             reboot(Survival.ALL);
-        } else if (!ending.isStorageFailure() || !(hosts == null ? damage.mend(reason) : hosts.mend(this, reason))) {
+        } else if (!ending.isStorageFailure() || !cluster.hosts().mend(this, reason)) {
             if (!ending.isExcusedByDisk()
                     && !ending.isExcusedByState(dataDirectory())
                     && !ending.hadNoRoomToBegin(directory())) {

@@ -1,19 +1,12 @@
 package io.balsa.simulation.cluster;
 
 import io.balsa.disk.SimDisk;
-import io.balsa.node.FatalErrorPolicy;
-import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.RaftHost;
 import io.balsa.node.SteppedAgents;
-import io.balsa.node.SteppedHost;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.safety.ActingLeaderChecker;
-import io.balsa.simulation.safety.NodeWatch;
-import io.balsa.statemachine.DiskStateMachine;
-import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +32,7 @@ final class SimProcess {
 
     private final SimScheduler scheduler;
     private final SimMachine machine;
-    private final NodeWatch watch;
+    private final SimHosts hosts;
     private final ActingLeaderChecker actingLeader;
     private final boolean sleeps;
     private final Runnable step = this::step;
@@ -47,7 +40,6 @@ final class SimProcess {
     private final Runnable tick = this::onTick;
     private final SyncThread syncThread;
     private @Nullable SteppedAgents node;
-    private final @Nullable SimHosts hosts;
     private boolean stepPlanned;
     private boolean snapshotPlanned;
     private boolean tickPlanned;
@@ -59,12 +51,11 @@ final class SimProcess {
     private long busyUntilNs;
     private long sleepsUntilNs;
 
-    SimProcess(final SimCluster cluster, final SimMachine machine, final NodeWatch watch) {
+    SimProcess(final SimCluster cluster, final SimMachine machine) {
         scheduler = cluster.scheduler();
         actingLeader = cluster.actingLeader();
         sleeps = cluster.settings().hasSleep();
         this.machine = machine;
-        this.watch = watch;
         hosts = cluster.hosts();
         syncThread = new SyncThread(scheduler, machine, this);
     }
@@ -72,23 +63,18 @@ final class SimProcess {
     /** Starts the node. The duration depends on the size of its files. If the start fails, the process ends. */
     void start(final SimEnvironment environment, final NodeConfig config) {
         final SimDisk disk = machine.disk();
-        final StateMachine stateMachine = hosts == null ? machine.newStateMachine() : null;
+        final SimHosts.Program program = hosts.program(machine, environment, config, (nodeId, reason) -> fail(reason));
         final long readBefore = disk.readBytes();
         // A state machine on disk may shorten its files after it has read them.
-        final long heldBefore = hosts != null || stateMachine instanceof DiskStateMachine ? disk.usedBytes() : 0;
+        final long heldBefore = program.hasStateOnDisk() ? disk.usedBytes() : 0;
+        final SteppedAgents started;
         try {
-            final FatalErrorPolicy policy = (nodeId, reason) -> fail(reason);
-            node = stateMachine != null
-                    ? SteppedNode.launch(environment, config, stateMachine, policy)
-                    : new SteppedHost(RaftHost.launch(
-                            environment,
-                            config,
-                            groupId -> Objects.requireNonNull(hosts).newStateMachine(machine, groupId),
-                            policy));
+            started = program.launch().get();
         } catch (final RuntimeException | Error e) {
             fail(e);
             return;
         }
+        node = started;
         final long read = disk.readBytes() - readBefore;
         final long mostRead = MOST_READS * Math.max(heldBefore, disk.usedBytes()) + SMALL_FILES_BYTES;
         SimViolation.require(
@@ -99,12 +85,7 @@ final class SimProcess {
                 read,
                 mostRead);
         busyUntilNs = scheduler.nowNs() + machine.slowed(read / READ_BYTES_PER_NS);
-        if (node instanceof SteppedNode single) {
-            machine.measureLog();
-            watch.onStart(single);
-        } else {
-            look(node);
-        }
+        hosts.onStart(machine, started, () -> look(started));
         wakeUp();
     }
 
@@ -118,11 +99,6 @@ final class SimProcess {
     @Nullable
     SteppedAgents agents() {
         return node;
-    }
-
-    /** Adds a leadership listener. */
-    void listen(final LeadershipListener listener) {
-        Objects.requireNonNull(node()).node().addLeadershipListener(listener);
     }
 
     /** The node has work to do. */
@@ -215,7 +191,7 @@ final class SimProcess {
                 && cycles < MOST_CYCLES
                 && !machine.clock().hasSpent()) {
             cycles++;
-            if (watch.isClose() || hosts != null) {
+            if (hosts.checksEachCycle(machine)) {
                 look(running);
             }
         }
@@ -262,11 +238,7 @@ final class SimProcess {
     private void look(final SteppedAgents running) {
         if (!ended) {
             try {
-                if (hosts == null) {
-                    watch.look((SteppedNode) running);
-                } else {
-                    hosts.look(machine, (SteppedHost) running);
-                }
+                hosts.look(machine, running);
             } catch (final RuntimeException | Error e) {
                 fail(e);
             }

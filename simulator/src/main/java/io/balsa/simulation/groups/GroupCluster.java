@@ -1,6 +1,12 @@
 package io.balsa.simulation.groups;
 
 import io.balsa.disk.SimDisk;
+import io.balsa.network.PeerMessage;
+import io.balsa.node.Environment;
+import io.balsa.node.FatalErrorPolicy;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftHost;
+import io.balsa.node.SteppedAgents;
 import io.balsa.node.SteppedHost;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ClientProcess;
@@ -9,12 +15,16 @@ import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.Fault;
+import io.balsa.simulation.network.SimMessage;
+import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.service.CommandTrouble;
 import io.balsa.statemachine.StateMachine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The groups of a cluster of hosts, with their clients and their operator. Threading: one thread. */
 public final class GroupCluster implements SimHosts {
@@ -53,12 +63,34 @@ public final class GroupCluster implements SimHosts {
     }
 
     @Override
-    public StateMachine newStateMachine(final SimMachine machine, final int groupId) {
-        return groups.get(groupId).on(machine.nodeId()).newStateMachine(groups);
+    public Program program(
+            final SimMachine machine,
+            final Environment environment,
+            final NodeConfig config,
+            final FatalErrorPolicy policy) {
+        final IntFunction<StateMachine> states =
+                groupId -> groups.get(groupId).on(machine.nodeId()).newStateMachine(groups);
+        return new Program(() -> new SteppedHost(RaftHost.launch(environment, config, states, policy)), true);
     }
 
     @Override
-    public void look(final SimMachine machine, final SteppedHost host) {
+    public void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
+        look.run();
+    }
+
+    @Override
+    public boolean checksEachCycle(final SimMachine machine) {
+        return true;
+    }
+
+    @Override
+    public Checkers checkersOf(final SimMessage message) {
+        return cluster.checkers(PeerMessage.groupId(message.buffer(), 0, message.length()));
+    }
+
+    @Override
+    public void look(final SimMachine machine, final SteppedAgents running) {
+        final SteppedHost host = (SteppedHost) running;
         for (final SimGroup group : groups.all()) {
             try {
                 final Throwable failure = host.failureOf(group.id());
@@ -104,8 +136,9 @@ public final class GroupCluster implements SimHosts {
     }
 
     @Override
-    public void onDied(final SimMachine machine) {
+    public Ending onDied(final SimMachine machine, final @Nullable SteppedAgents agents, final Throwable reason) {
         groups.all().forEach(group -> group.on(machine.nodeId()).onDied());
+        return new Ending(reason, agents != null, agents == null);
     }
 
     @Override

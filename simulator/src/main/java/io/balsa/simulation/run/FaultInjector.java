@@ -10,7 +10,6 @@ import io.balsa.simulation.cluster.Losses;
 import io.balsa.simulation.cluster.MachineDamage;
 import io.balsa.simulation.cluster.SimClient;
 import io.balsa.simulation.cluster.SimCluster;
-import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.DiskError;
 import io.balsa.simulation.fault.DiskTrouble;
@@ -140,8 +139,7 @@ public final class FaultInjector {
             return;
         }
         cluster.effects().onFault(fault);
-        final SimHosts hosts = cluster.hosts();
-        if (hosts != null && hosts.strike(fault)) {
+        if (cluster.hosts().strike(fault)) {
             return;
         }
         if (fault.moment() == Moment.SNAPSHOT_SERVED) {
