@@ -94,7 +94,7 @@ final class Cores {
 
     private void happen(final ExploredNode node, final Event event, final int clock) {
         switch (event.kind()) {
-            case DELIVER, DUPLICATE -> messages.get(event.argument()).deliver(node);
+            case DELIVER, DUPLICATE -> node.receive(messages.get(event.argument()));
             case PERSIST -> node.persist();
             case CRASH -> node.crash(false);
             case CRASH_WITH_LOG_WRITTEN -> node.crash(true);
@@ -116,6 +116,7 @@ final class Cores {
             case TRANSFER -> node.raft().transferLeadership(event.argument());
             case TRANSFER_WITHOUT_TAIL -> node.raft().transferWithoutTail(event.argument());
             case ALLOW_REST -> node.allowRest();
+            case ALLOW_REJOIN -> node.allowRejoin();
             case BEAT -> node.raft().tick();
             case STEP_DOWN -> node.raft().stepDown();
             case CUT, NOTICE_CUT, RELINK, SILENCE, CLOG -> node.links().happen(event, node.raft());

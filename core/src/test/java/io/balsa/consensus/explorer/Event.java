@@ -36,6 +36,8 @@ record Event(Kind kind, int nodeId, int argument) {
         IGNORE_LEASES,
         /** Only in a prologue: the node learns that a member ignores leases, and a query asks for a lease afterwards. */
         FORBID_LEASE,
+        /** Only in a prologue: the node lets learners rejoin with a majority, as a host does. */
+        ALLOW_REJOIN,
         /** The node is told to campaign. */
         CAMPAIGN,
         /** An election timeout passes at the node, so any lease ends. */

@@ -53,6 +53,7 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
 
     private Raft raft;
     private boolean mayRest;
+    private boolean letsLearnersRejoin;
     private SimulatedLog log;
     private SimulatedLog durableLog;
     private @Nullable SimulatedLog copiedLog;
@@ -150,6 +151,18 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
 
     void allowRest() {
         mayRest = true;
+    }
+
+    void allowRejoin() {
+        letsLearnersRejoin = true;
+    }
+
+    void receive(final Message message) {
+        if (letsLearnersRejoin && message instanceof Message.ReadRequest request && request.unanimous()) {
+            raft.onRejoinRequest(request.from(), request.term(), request.readId());
+        } else {
+            message.deliver(this);
+        }
     }
 
     void persist() {

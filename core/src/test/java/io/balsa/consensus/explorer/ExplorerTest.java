@@ -33,6 +33,8 @@ class ExplorerTest {
         "transfer, 3, 12, 1000",
         "rivals, 3, 8, 5000",
         "mark, 3, 9, 50000",
+        "rejoin, 4, 12, 100000",
+        "rejoin-voter, 5, 12, 50000",
         "origins, 3, 10, 2000",
         "stamps, 3, 10, 2000",
         "snapshot, 3, 8, 2000",

@@ -69,6 +69,7 @@ class MutationTest {
         "old-term-committed-by-count, replication, 13, leader completeness",
         "ack-by-index, storage, 11, durability",
         "former-leader-obeyed, loss, 12, leader completeness",
+        "voter-rejoins-like-a-learner, rejoin-voter, 12, leader completeness",
         "lease-kept-on-transfer, lease, 8, linearizable reads",
         "read-without-a-round, membership, 12, linearizable reads"
     })

@@ -7,14 +7,59 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Plans for three nodes that have lost data, or that run different releases. */
+/** Plans for nodes that have lost data, or that run different releases. */
 final class RecoveryPlans {
     private static final Membership THREE = Membership.ofVoters(1, 2, 3);
 
     private RecoveryPlans() {}
 
     static List<Plan> all() {
-        return List.of(mixed(), report(), emptied(), snapshot(), stamps(), origins(), transfer(), rivals(), mark());
+        return List.of(
+                mixed(),
+                report(),
+                emptied(),
+                snapshot(),
+                stamps(),
+                origins(),
+                transfer(),
+                rivals(),
+                mark(),
+                rejoin(),
+                rejoinVoter());
+    }
+
+    /** Node 4 becomes a learner, loses its disk, and is promoted again. It needs only two of the three voters to rejoin. */
+    private static Plan rejoin() {
+        final int demotion = Changes.numberOf(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 4));
+        final List<Event> prologue = new ArrayList<>(List.of(new Event(Kind.CHANGE, 1, demotion)));
+        // Node 3 misses the change, and still counts on the vote of node 4.
+        Plan.addExchange(1, 2, prologue);
+        Plan.addExchange(1, 4, prologue);
+        return rejoining("rejoin", Membership.ofVoters(1, 2, 3, 4), prologue, Map.of(Kind.CHANGE, 1, Kind.CAMPAIGN, 1));
+    }
+
+    /** Node 4 forgets its vote for node 5. With fewer than five voters, a majority without node 4 would be all the others. */
+    private static Plan rejoinVoter() {
+        final List<Event> prologue = new ArrayList<>(List.of(new Event(Kind.CAMPAIGN, 5, 0)));
+        Plan.addExchange(5, 4, prologue);
+        return rejoining("rejoin-voter", Membership.ofVoters(1, 2, 3, 4, 5), prologue, Map.of(Kind.PROPOSE, 1));
+    }
+
+    /** After the prologue, node 4 loses its disk, and asks node 1 to rejoin. All other voters but one confirm node 1. */
+    private static Plan rejoining(
+            final String name, final Membership members, final List<Event> prologue, final Map<Kind, Integer> budget) {
+        final int nodes = members.memberCount();
+        for (int nodeId = 1; nodeId <= nodes; nodeId++) {
+            prologue.add(new Event(Kind.ALLOW_REJOIN, nodeId, 0));
+        }
+        prologue.add(new Event(Kind.LOSE_DISK, 4, 0));
+        prologue.add(new Event(Kind.BEAT, 1, 0));
+        Plan.addExchange(1, 4, prologue);
+        for (int voterId = 2; voterId <= nodes - 2; voterId++) {
+            Plan.addExchange(1, voterId, prologue);
+        }
+        final List<MembershipChange> changes = List.of(MembershipChange.of(MembershipChange.Operation.ADD_VOTER, 4));
+        return new Plan(name, nodes, members, changes, true, prologue, false, false, 1, false, false, budget);
     }
 
     /** The cluster was started twice, and node 3 is empty. */

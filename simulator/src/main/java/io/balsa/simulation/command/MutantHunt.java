@@ -32,6 +32,8 @@ final class MutantHunt {
     /** Factor for the number of seeds that the last search needed. */
     private static final int PATIENCE = 5;
 
+    private static final String LOG_BUGS = "log/";
+
     private final Path core;
     private final Path table;
     private final PrintStream out;
@@ -86,8 +88,7 @@ final class MutantHunt {
         out.println(FoundBug.title());
         for (final String bug : only == null ? names(core) : List.of(only.split(",", -1))) {
             final FoundBug before = known.get(bug);
-            final FoundBug found =
-                    hunt(new Mutant(directoryOf(core).resolve(bug + ".patch"), core.resolve("src/main/java")), before);
+            final FoundBug found = hunt(new Mutant(patchOf(core, bug), core.resolve("src/main/java")), before);
             if (found == null) {
                 out.println(bug + ": NOT FOUND in runs=" + mostRuns);
                 all = false;
@@ -122,9 +123,17 @@ final class MutantHunt {
         return true;
     }
 
-    /** Returns the names of all bugs. */
+    /** Returns the names of all bugs, including those of the shared log that have a row in the table. */
     static List<String> names(final Path core) throws IOException {
-        return namesIn(directoryOf(core));
+        final Stream<String> ofLog =
+                FoundBug.read(tableOf(core)).keySet().stream().filter(bug -> bug.startsWith(LOG_BUGS));
+        return Stream.concat(namesIn(directoryOf(core)).stream(), ofLog)
+                .sorted()
+                .toList();
+    }
+
+    static Path patchOf(final Path core, final String bug) {
+        return Mutant.patchOf(core, bug.startsWith(LOG_BUGS) ? bug : "nodes/" + bug);
     }
 
     /** Returns the names of the bugs with patches in a folder. */

@@ -60,7 +60,7 @@ class MutantHuntTest {
     }
 
     private static Path patchOf(final String bug) {
-        return MutantHunt.directoryOf(CORE).resolve(bug + ".patch");
+        return MutantHunt.patchOf(CORE, bug);
     }
 
     @Test
