@@ -118,6 +118,7 @@ final class Cores {
             case ALLOW_REST -> node.allowRest();
             case ALLOW_REJOIN -> node.allowRejoin();
             case BEAT -> node.raft().tick();
+            case REST_EARLY -> node.restEarly();
             case STEP_DOWN -> node.raft().stepDown();
             case CUT, NOTICE_CUT, RELINK, SILENCE, CLOG -> node.links().happen(event, node.raft());
             case READ, FOLLOWER_READ -> node.read(event.argument(), false, clock);

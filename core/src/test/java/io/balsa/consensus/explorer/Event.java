@@ -60,6 +60,8 @@ record Event(Kind kind, int nodeId, int argument) {
         ALLOW_REST,
         /** The next heartbeat of a leader is due. */
         BEAT,
+        /** A leader tries to rest before its heartbeat is due. */
+        REST_EARLY,
         /** A leader steps down by itself. */
         STEP_DOWN,
         /** A follower gets a read; the argument is the index that it must reflect. */

@@ -153,6 +153,10 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         mayRest = true;
     }
 
+    void restEarly() {
+        raft.rest().beginEarly(this, links.presentMask(raft.membership(), id()));
+    }
+
     void allowRejoin() {
         letsLearnersRejoin = true;
     }

@@ -47,6 +47,7 @@ class ExplorerTest {
         "rest-leaders, 3, 11, 20000",
         "rest-members, 3, 100, 30000",
         "rest-loss, 3, 100, 50000",
+        "rest-early, 3, 100, 10000",
         "rest-lease, 3, 100, 20000",
         "stale, 5, 6, 5000"
     })

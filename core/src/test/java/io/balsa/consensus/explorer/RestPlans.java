@@ -25,6 +25,10 @@ final class RestPlans {
                 plan("rest-leaders", false, Map.of(Kind.BEAT, 1, Kind.TRANSFER, 1, Kind.CAMPAIGN, 1)),
                 plan("rest-members", false, Map.of(Kind.BEAT, 1, Kind.CHANGE, 1, Kind.STEP_DOWN, 1, Kind.CLOG, 2)),
                 plan("rest-loss", false, Map.of(Kind.BEAT, 2, Kind.CRASH, 1, Kind.LOSE_DISK, 1)),
+                plan(
+                        "rest-early",
+                        true,
+                        Map.of(Kind.REST_EARLY, 2, Kind.BEAT, 1, Kind.PROPOSE, 1, Kind.LEASE_READ, 1, Kind.CLOG, 1)),
                 lease());
     }
 
