@@ -221,7 +221,7 @@ public final class Rest {
     }
 
     private boolean isLeaderIn(final long presentMask) {
-        final int slot = tracker.slotOf(leaderId);
+        final int slot = tracker.slotOf(state.leaderId());
         return slot >= 0 && (presentMask >>> slot & 1) != 0;
     }
 

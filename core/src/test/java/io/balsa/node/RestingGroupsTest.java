@@ -2,6 +2,16 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientPort;
+import io.balsa.client.EgressHandler;
+import io.balsa.client.EgressRing;
+import io.balsa.client.IngressRing;
+import io.balsa.client.PipelinedClient;
+import io.balsa.client.ReplyHandler;
+import io.balsa.client.ResponseStatus;
+import io.balsa.client.StatusSource;
+import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.Role;
 import io.balsa.disk.SimDisk;
 import io.balsa.monitoring.Metric;
@@ -11,8 +21,13 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
+import io.balsa.node.PurseMachine.Kind;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,15 +36,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Three hosts with the default timeouts, in simulated time. No client wakes their groups. */
+/** Three hosts with the default timeouts, in simulated time. */
 class RestingGroupsTest {
     private static final long TICK_NS = 10_000_000;
     private static final int ELECTION_TICKS = 40;
@@ -42,10 +62,14 @@ class RestingGroupsTest {
             .toArray(Member[]::new);
     private final Map<Integer, RaftHost> hosts = new TreeMap<>();
     private final List<NetworkCounters> traffic = new ArrayList<>();
+    private final IngressRing[] requests = new IngressRing[3];
+    private final EgressRing[] answers = new EgressRing[3];
     private final Random random = new Random(1);
 
     private UnaryOperator<NodeConfig.Builder> settings = config -> config;
+    private IntFunction<StateMachine> machines = groupId -> new PurseMachine();
     private IntSupplier otherWork = () -> 0;
+    private boolean sendsAnswers = true;
     private int groupCount;
     private int pausedId;
     private long nowNs;
@@ -183,7 +207,8 @@ class RestingGroupsTest {
         assertRest();
         final int leaderId = leaderId(0);
 
-        try (RaftNode node = RaftNode.launch(new Surroundings(3), config(3), new NumberLog(1), (nodeId, error) -> {})) {
+        try (RaftNode node =
+                RaftNode.launch(new Surroundings(3), config(3), new PurseMachine(), (nodeId, error) -> {})) {
             otherWork = node::doWork;
             ticksUntil(() -> node.status().appliedIndex() > 0);
             for (int i = 0; i < 5 * ELECTION_TICKS; i++) {
@@ -191,6 +216,125 @@ class RestingGroupsTest {
                 assertThat(node.status().leaderId()).isEqualTo(leaderId);
             }
         }
+    }
+
+    @Test
+    void shouldRestAfterALoneCommandWithoutATickOrAHeartbeat() {
+        create(1, 1, 2, 3);
+        assertRest();
+        try (Client client = new Client()) {
+            assertRest();
+            final long before = sentMessages();
+
+            client.send(Kind.ADD, 1);
+            settle();
+
+            assertThat(client.replies).containsExactly(ResponseStatus.OK);
+            assertThat(areAllLed()).as("applied everywhere").isTrue();
+            assertThat(sentMessages() - before)
+                    .as("append, reply and rest per follower")
+                    .isEqualTo(6);
+            run(20 * BEAT_TICKS);
+            assertThat(sentMessages() - before)
+                    .as("then one report and the beats per link")
+                    .isEqualTo(6 + 6 * (1 + 20));
+        }
+    }
+
+    @Test
+    void shouldTickTheFollowersOfALeaderThatHasNeverRested() {
+        create(1, 1, 2, 3);
+        replicas(0).forEach(group -> group.addLeadershipListener(fake(LeadershipListener.class, method -> null)));
+        ticksUntil(this::areAllLed);
+
+        run(10 * ELECTION_TICKS);
+
+        assertThat(replicas(0)).allMatch(group -> group.status().stateAgeNs() <= 2 * BEAT_TICKS * TICK_NS);
+    }
+
+    @Test
+    void shouldElectTheLeaderOfAChildWithoutATimeout() {
+        create(1, 1, 2, 3);
+        assertRest();
+        try (Client client = new Client()) {
+            assertRest();
+            client.send(Kind.SPLIT, 1);
+            ticksUntil(() -> running().allMatch(host -> host.groups().length == 2));
+
+            assertThat(ticksUntil(() -> leaderId(1) == leaderId(0))).isLessThan(BEAT_TICKS);
+        }
+    }
+
+    /** The command adds two entries, so there are as many entries as requests. */
+    @Test
+    void shouldServeAnOperatorWhoseRequestArrivesWithATimedCommand() {
+        create(1, 1, 2, 3);
+        assertRest();
+        try (Client client = new Client()) {
+            assertRest();
+            final int successorId = leaderId(0) % 3 + 1;
+
+            client.send(Kind.ADD, 1);
+            requests[leaderId(0) - 1].offerChangeCluster(-1, 1, ClusterOperation.LEAD.value(), successorId);
+            settle();
+
+            assertThat(leaderId(0)).isEqualTo(successorId);
+        }
+    }
+
+    @Test
+    void shouldAnswerAnOperatorWhenTheRingHasRoomAgain() {
+        sendsAnswers = false;
+        create(1, 1, 2, 3);
+        assertRest();
+        final EgressHandler discard = fake(EgressHandler.class, method -> true);
+        answers[0].poll(discard, Integer.MAX_VALUE);
+        int fillers = 0;
+        while (answers[0].offerText(-1, 1, ResponseStatus.OK, "")) {
+            fillers++;
+        }
+
+        requests[0].offerChangeCluster(-1, 2, ClusterOperation.LEAD.value(), 9);
+        run(ELECTION_TICKS);
+        assertThat(answers[0].poll(discard, Integer.MAX_VALUE)).isEqualTo(fillers);
+
+        assertThat(ticksUntil(() -> answers[0].poll(discard, 1) == 1)).isLessThan(BEAT_TICKS);
+        assertRest();
+    }
+
+    @Test
+    void shouldShowThatItsStateHasRoomAgainBeforeItRests() {
+        final AtomicBoolean isFull = new AtomicBoolean(true);
+        machines = groupId -> fake(DiskStateMachine.class, method -> switch (method) {
+            case "canTake" -> !isFull.get();
+            case "isDiskFull" -> isFull.get();
+            case "open" -> 0L;
+            default -> null;
+        });
+        start(1);
+        ticksUntil(hosts.get(1).create(0, 1)::isDone);
+        ticksUntil(() -> leaderId(0) == 1);
+        final NodeStatus status = hosts.get(1).group(0).status();
+        try (Client client = new Client()) {
+            client.send(Kind.ADD, 1);
+            run(5 * ELECTION_TICKS);
+            assertThat(status.rejectsWrites()).isTrue();
+
+            isFull.set(false);
+
+            assertThat(ticksUntil(() -> !status.rejectsWrites())).isLessThan(BEAT_TICKS);
+        }
+    }
+
+    /** @param results returns the result for the name of a method, or null for its default */
+    private static <T> T fake(final Class<T> type, final Function<String, Object> results) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    final Object result = results.apply(method.getName());
+                    return result == null && method.isDefault()
+                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                            : result;
+                }));
     }
 
     private void assertRest() {
@@ -261,9 +405,7 @@ class RestingGroupsTest {
 
     private void start(final int hostId) {
         hosts.computeIfAbsent(
-                hostId,
-                id -> RaftHost.launch(
-                        new Surroundings(id), config(id), groupId -> new NumberLog(1), (nodeId, error) -> {}));
+                hostId, id -> RaftHost.launch(new Surroundings(id), config(id), machines, (nodeId, error) -> {}));
     }
 
     /** A host without threads hands nothing over when it closes. */
@@ -285,15 +427,88 @@ class RestingGroupsTest {
     private void run(final int ticks) {
         for (int i = 0; i < ticks; i++) {
             nowNs += TICK_NS;
-            for (int idleRounds = 0; idleRounds < 2; ) {
-                idleRounds += running().mapToInt(RaftHost::doWork).sum() + otherWork.getAsInt() == 0 ? 1 : 0;
-            }
+            settle();
+        }
+    }
+
+    /** Runs the hosts while the clock stands still. */
+    private void settle() {
+        for (int idleRounds = 0; idleRounds < 2; ) {
+            idleRounds += running().mapToInt(RaftHost::doWork).sum() + otherWork.getAsInt() == 0 ? 1 : 0;
+        }
+    }
+
+    /** A client at the leader of group 0. */
+    private final class Client implements ReplyHandler, AutoCloseable {
+        private final PipelinedClient client = new PipelinedClient(
+                ClientConfig.builder().node(hosts.get(leaderId(0))).group(0).build(), this);
+        private final List<ResponseStatus> replies = new ArrayList<>();
+
+        Client() {
+            otherWork = client::poll;
+            ticksUntil(client::isConnected);
+        }
+
+        void send(final Kind kind, final int number) {
+            final byte[] command = PurseMachine.command(kind, number);
+            assertThat(client.offerCommand(new UnsafeBuffer(command), 0, command.length))
+                    .isNotNegative();
+            client.poll();
+        }
+
+        @Override
+        public void onCommandReply(
+                final long sequence,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            replies.add(status);
+        }
+
+        @Override
+        public void onQueryReply(
+                final long sequence,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            replies.add(status);
+        }
+
+        @Override
+        public void close() {
+            // A connected client would wait for the end of its session.
+            stopAll();
+            client.close();
         }
     }
 
     private final class Surroundings extends SteppedEnvironment {
         Surroundings(final int hostId) {
             super(disks[hostId - 1], () -> nowNs, random::nextLong, SelectorProvider.provider());
+        }
+
+        @Override
+        public long timeMs() {
+            return 1 + nowNs / 1_000_000;
+        }
+
+        @Override
+        public ClientPort openClientPort(
+                final NodeConfig config,
+                final long gatewayId,
+                final IngressRing ingress,
+                final EgressRing egress,
+                final StatusSource status) {
+            requests[config.nodeId() - 1] = ingress;
+            answers[config.nodeId() - 1] = egress;
+            return super.openClientPort(
+                    config,
+                    gatewayId,
+                    ingress,
+                    sendsAnswers ? egress : new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES)),
+                    status);
         }
 
         @Override

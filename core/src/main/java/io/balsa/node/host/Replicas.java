@@ -264,7 +264,7 @@ final class Replicas implements ReplicaTable {
                 if (slot.isRunning()) {
                     slot.replica().publish();
                     slot.replica().parts().status().update(sync);
-                    planNextTurn(slot, nowNs);
+                    planNextTurn(slot, nowNs, i < applied);
                 }
             } catch (final RuntimeException | Error e) {
                 fail(slot, e);
@@ -276,7 +276,7 @@ final class Replicas implements ReplicaTable {
         applied = 0;
     }
 
-    private void planNextTurn(final Slot slot, final long nowNs) {
+    private void planNextTurn(final Slot slot, final long nowNs, final boolean hasApplied) {
         if (slot == sole) {
             slot.hasWorked = true;
             return;
@@ -286,6 +286,10 @@ final class Replicas implements ReplicaTable {
         final long sleepTicks = routine.endTurn(nowNs, slot.hasRequests());
         slot.hasWorked = hasSkippedParts ? !routine.isOn() : slot.hasWorked;
         ticks.schedule(slot, sleepTicks, routine.wakesByClock(), routine.isResting() || !routine.isOn());
+        if (!hasSkippedParts && !hasApplied) {
+            // The time ran out before the last step, so its parts have not seen the input yet.
+            routine.interrupt();
+        }
     }
 
     private static int note(final Slot slot, final int work) {

@@ -36,6 +36,9 @@ final class Slot implements Schedule {
     // Fields of TickList
     boolean isAwake;
     boolean isQueued;
+    boolean isUrgent;
+    boolean isOverdue;
+    boolean isInBacklog;
 
     long earliestVisitTick;
 

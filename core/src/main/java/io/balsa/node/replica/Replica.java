@@ -189,7 +189,7 @@ public final class Replica {
         final long lastIndex = raft.lastIndex();
         final int taken = requests.startCycle() + batch.applyAsInt(requests);
         stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
-        if (routine != null && taken != raft.lastIndex() - lastIndex) {
+        if (routine != null && taken != requests.appendedCount()) {
             routine.interrupt();
         }
         return isInRoutine() ? taken : taken + parts.adminRequests().doWork();
@@ -311,14 +311,16 @@ public final class Replica {
         if (isInRoutine() && turns == null && !parts.snapshots().mayBeDue(answerableIndex)) {
             return applied;
         }
-        if (routine != null) {
-            routine.interrupt();
-        }
-        return applied
+        final int work = applied
                 + (splits == null ? 0 : splits.doWork())
                 + parts.snapshots().doWork()
                 + changes.doWork()
                 + (turns == null ? 0 : turns.lend());
+        if (routine != null) {
+            routine.interrupt();
+            routine.keepAwake(changes.owesAnswer() || (splits != null && splits.isCampaigning()));
+        }
+        return work;
     }
 
     /** Records that the host has sent the answers to all applied commands. */

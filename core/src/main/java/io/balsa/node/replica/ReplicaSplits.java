@@ -58,6 +58,10 @@ public final class ReplicaSplits {
         }
     }
 
+    boolean isCampaigning() {
+        return campaignTicks > 0;
+    }
+
     void tick() {
         retryTicks = Math.max(0, retryTicks - 1);
         final Raft raft = parts.raft();

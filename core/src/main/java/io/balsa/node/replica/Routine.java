@@ -43,6 +43,7 @@ public final class Routine {
     private boolean isOn;
     private boolean hasNews = true;
     private boolean isResting;
+    private boolean isKeptAwake;
     private long presentMask;
     private long restBeganTick;
     /** The commit index at which the parts were last found idle. */
@@ -86,9 +87,14 @@ public final class Routine {
         isOn = false;
     }
 
-    /** Runs all steps for the remainder of this turn. */
-    void interrupt() {
+    /** Runs all steps until the next {@link #endTurn}. */
+    public void interrupt() {
         isOn = false;
+    }
+
+    /** Sets whether a part that this class does not know needs every tick. */
+    void keepAwake(final boolean needsTicks) {
+        isKeptAwake = needsTicks;
     }
 
     void tick(final long nowNs) {
@@ -196,7 +202,10 @@ public final class Routine {
     }
 
     private boolean isOtherwiseIdle() {
-        return !parts.snapshots().isUnderWay()
+        return !isKeptAwake
+                // Only a tick publishes that the disk has room again.
+                && !parts.status().rejectsWrites()
+                && !parts.snapshots().isUnderWay()
                 && !parts.snapshots().isPending()
                 && !parts.states().exceptions().owesAnswer()
                 && !availability.needsTicks();

@@ -312,7 +312,9 @@ final class SnapshotKeeper {
     }
 
     boolean mayBeDue(final long appliedIndex) {
-        return appliedIndex >= Math.min(nextLookIndex, nextIndex) || requestedIndex != 0;
+        return isSupported
+                && (appliedIndex >= Math.min(nextLookIndex, nextIndex)
+                        || (requestedIndex != 0 && requestedIndex > newestIndex()));
     }
 
     private boolean isDue() {

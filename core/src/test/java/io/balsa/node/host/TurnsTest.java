@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.node.events.GroupEvents;
 import io.balsa.pool.BufferPool;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,25 @@ class TurnsTest {
 
         assertThat(ticks.quietTicks()).isEqualTo(2);
         assertThat(List.of(tick(), tick(), tick())).containsExactly(List.of(), List.of(), slots.subList(0, 1));
+    }
+
+    @Test
+    void shouldNotDelayAHeartbeatBehindAFloodOfOtherAlarms() {
+        final List<Slot> waiting = new ArrayList<>(slots(20_000));
+        final Slot leader = slots(1).get(0);
+        waiting.forEach(slot -> ticks.schedule(slot, 1, true, true));
+        ticks.schedule(leader, 2, true, false);
+        ticks.remove(waiting.remove(0));
+        final List<Slot> visited = new ArrayList<>();
+
+        IntStream.range(0, ELECTION_TICKS / 2).forEach(i -> visited.addAll(tick()));
+        assertThat(visited.indexOf(leader)).isNotNegative();
+        assertThat(visited.size()).isLessThan(waiting.size() / 2);
+
+        while (ticks.quietTicks() == 0) {
+            visited.addAll(tick());
+        }
+        assertThat(visited.size()).isEqualTo(waiting.size() + 1);
     }
 
     @Test

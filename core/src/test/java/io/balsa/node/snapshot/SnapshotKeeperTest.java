@@ -77,6 +77,19 @@ class SnapshotKeeperTest {
         assertThat(writer.isBusy()).isTrue();
     }
 
+    @Test
+    void shouldNeedNoMoreTurnsForARequestThatWasMet() throws IOException {
+        keeper.doWork();
+        keeper.request(1);
+        assertThat(keeper.mayBeDue(1)).isTrue();
+
+        try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(1, 1, MEMBERS))) {
+            file.publish();
+        }
+
+        assertThat(keeper.mayBeDue(2)).isFalse();
+    }
+
     /** Another thread is changing the state. The received snapshot turned out to be damaged after it was opened. */
     @Test
     void shouldTakeNoSnapshotWhileOneIsBeingLoaded() {

@@ -109,6 +109,11 @@ public final class ChangeRequests {
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
     }
 
+    /** Returns whether a request waits for its outcome, or for room in the egress ring. */
+    public boolean owesAnswer() {
+        return !waiting.isEmpty();
+    }
+
     /** Answers the requests whose change has succeeded or failed. Returns their number. */
     public int doWork() {
         final int count = waiting.size();

@@ -127,8 +127,8 @@ public final class PeerReports implements IndexReportHandler {
     }
 
     private void tick(final long elapsedTicks, final int leastTicks, final boolean repeatsZone) {
-        ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
-        seenIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
+        seenIndex = raft.status().reportableIndex();
+        ownIndex = promises ? Math.max(ownIndex, seenIndex) : 0;
         ticks += elapsedTicks;
         final boolean isDue = ticks >= dueTick;
         if (isDue) {

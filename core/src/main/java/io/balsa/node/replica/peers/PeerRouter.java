@@ -404,7 +404,9 @@ public final class PeerRouter implements FrameHandler, Transport {
         } else if (!replica.awaitsElection) {
             replica.awaitsElection = true;
             // If all hosts served their groups in the same order, they would split the votes of each group.
-            if (replica.owner.isFirstCandidate()) {
+            // A group goes first only once per term, or groups without a majority would keep all others waiting.
+            if (replica.wentFirstInTerm != voteRequest.term() && replica.owner.isFirstCandidate()) {
+                replica.wentFirstInTerm = voteRequest.term();
                 candidates.addFirst(replica);
             } else {
                 candidates.addLast(replica);

@@ -94,6 +94,8 @@ public final class ReplicaLinks implements Transport {
     /** Whether it has got its turn there. */
     boolean mayCampaign;
 
+    long wentFirstInTerm;
+
     ReplicaLinks(
             final PeerRouter router,
             final int groupId,

@@ -82,6 +82,7 @@ public final class ClientRequests implements IngressHandler {
     private boolean stateFull;
 
     private boolean othersFull;
+    private int appendedCount;
 
     public ClientRequests(
             final NodeConfig config,
@@ -109,6 +110,7 @@ public final class ClientRequests implements IngressHandler {
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
     public int startCycle() {
+        appendedCount = 0;
         if (apply.isLent()) {
             return 0;
         }
@@ -122,6 +124,11 @@ public final class ClientRequests implements IngressHandler {
             hasRoom(clock.entryBytes());
         }
         return count;
+    }
+
+    /** Returns how many requests have become entries in this duty cycle. */
+    public int appendedCount() {
+        return appendedCount;
     }
 
     /** Rejects all further requests, because the node will be closed. */
@@ -384,6 +391,7 @@ public final class ClientRequests implements IngressHandler {
             return false;
         }
         log.append(index, raft.term(), type, buffer, offset, length);
+        appendedCount++;
         return true;
     }
 

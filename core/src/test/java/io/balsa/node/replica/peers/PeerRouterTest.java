@@ -110,6 +110,35 @@ class PeerRouterTest {
     }
 
     @Test
+    void shouldBeginWaitingElectionsWithDifferentGroupsOnEachHost() {
+        link(5 * PeerRouter.ELECTIONS_PER_TICK);
+
+        assertThat(one.nextElections())
+                .hasSize(PeerRouter.ELECTIONS_PER_TICK)
+                .doesNotContainAnyElementsOf(two.nextElections());
+    }
+
+    @Test
+    void shouldSpendNoElectionOnAReplicaThatHasFoundALeader() {
+        link(5 * PeerRouter.ELECTIONS_PER_TICK);
+        one.groups.forEach((id, group) -> group.isCandidate = id % 3 == 0);
+
+        assertThat(one.nextElections()).hasSize(PeerRouter.ELECTIONS_PER_TICK).allMatch(id -> id % 3 == 0);
+    }
+
+    @Test
+    void shouldGiveEachGroupAnElectionWhileOthersKeepFailing() {
+        link(5 * PeerRouter.ELECTIONS_PER_TICK);
+        final Set<Integer> served = new HashSet<>();
+
+        for (int tick = 0; tick < 10; tick++) {
+            served.addAll(one.nextElections());
+        }
+
+        assertThat(served).hasSize(one.groups.size());
+    }
+
+    @Test
     void shouldLeaveRoomForOthersWhenAGroupFloods() {
         link(3);
         final int longBytes = PeerHost.SHORT_QUEUE_BYTES;
@@ -229,6 +258,17 @@ class PeerRouterTest {
             groups.values().forEach(Group::report);
         }
 
+        /** Lets all groups ask for an election, and returns those that the next tick wakes for it. */
+        List<Integer> nextElections() {
+            for (final Group group : groups.values()) {
+                group.links.doWork(0);
+                group.ask(true);
+                group.isReady = false;
+            }
+            tick();
+            return groups.keySet().stream().filter(id -> groups.get(id).isReady).toList();
+        }
+
         void deliver(final int most) {
             for (int i = 0; i < most && !queue.isEmpty(); i++) {
                 final UnsafeBuffer frame = queue.remove();
@@ -274,6 +314,7 @@ class PeerRouterTest {
         private boolean isOpen;
         private boolean hasReported;
         private boolean isReady;
+        private boolean isCandidate = true;
 
         Group(final Side side, final int groupId) {
             this.side = side;
@@ -338,12 +379,12 @@ class PeerRouterTest {
 
         @Override
         public boolean isCandidate() {
-            return true;
+            return isCandidate;
         }
 
         @Override
         public boolean isFirstCandidate() {
-            return false;
+            return links.isFirstCandidate(BOTH, side.other().peerId);
         }
 
         @Override
