@@ -365,14 +365,14 @@ public final class BPlusTree implements AutoCloseable {
         final int payloadLength = LeafEntry.HEADER_LENGTH + inlineLength;
         if (found) {
             while (!SlottedPage.fitsResized(path.leaf(), path.slot(), payloadLength)) {
-                balance.split(path);
+                balance.makeRoom(path);
                 seek(key, offset, length);
             }
             summaries.onReplacing(path, payload(), head);
             return cells.resize(writableLeaf(), path.slot(), payloadLength);
         }
         while (!SlottedPage.fits(path.leaf(), length + payloadLength)) {
-            balance.split(path);
+            balance.makeRoom(path);
             seek(key, offset, length);
         }
         size++;

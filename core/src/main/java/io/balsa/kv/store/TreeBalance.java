@@ -44,10 +44,14 @@ final class TreeBalance {
     }
 
     /**
-     * Splits one page on the path to a full leaf: the lowest page whose parent has room for another child. If no parent has room, adds a
-     * new root instead. The path is invalid afterwards. The caller must seek again, and repeat this call until the leaf has room.
+     * Takes one step towards room in a full leaf. If its left neighbour cannot take entries, splits the lowest page on the path whose parent
+     * has room for another child. If no parent has room, adds a new root instead. The path is invalid afterwards. The caller must seek again,
+     * and repeat this call until the leaf has room.
      */
-    void split(final TreePath path) {
+    void makeRoom(final TreePath path) {
+        if (path.height() > 1 && tryShiftLeft(path)) {
+            return;
+        }
         int step = path.height() - 1;
         while (step > 0 && !splitBelow(path, step)) {
             step--;
@@ -58,6 +62,48 @@ final class TreeBalance {
             root.grow(grown);
             summaries.compute(grown);
         }
+    }
+
+    /**
+     * Fills the left neighbour of a leaf, if a quarter of it is free. Without this, keys that ascend under a prefix would leave all their
+     * pages half empty. Only entries before the path move, so repeated calls end.
+     */
+    private boolean tryShiftLeft(final TreePath path) {
+        final int step = path.height() - 2;
+        final int separator = path.position(step) - 1;
+        if (separator < 0) {
+            return false;
+        }
+        final int leftId = child(path.page(step), separator);
+        final UnsafeBuffer full = path.leaf();
+        final int used = SlottedPage.usedLength(arena.page(leftId));
+        final int moved = used > MERGED_LIMIT ? 0 : Math.min(path.slot() - 1, cellsWithin(full, CAPACITY - used));
+        if (moved <= 0 || !SlottedPage.fits(path.page(step), separatorLength(full, moved) + CHILD_LENGTH)) {
+            return false;
+        }
+        final UnsafeBuffer parent = arena.writable(path.pageId(step));
+        final UnsafeBuffer left = arena.writable(leftId);
+        final UnsafeBuffer right = arena.writable(path.leafId());
+        SlottedPage.remove(parent, separator);
+        final int payload = cells.insert(
+                parent, separator, right, keyOffset(right, moved), separatorLength(right, moved), CHILD_LENGTH);
+        PageLayout.putChild(parent, payload, path.leafId());
+        cells.moveFirst(left, right, moved);
+        summaries.compute(leftId);
+        summaries.compute(path.leafId());
+        return true;
+    }
+
+    /** Returns how many of the first cells of a page fit into a number of bytes. */
+    private static int cellsWithin(final UnsafeBuffer page, final int bytes) {
+        int length = 0;
+        for (int slot = 0; slot < count(page); slot++) {
+            length += SLOT_LENGTH + PageLayout.cellLength(page, slot);
+            if (length > bytes) {
+                return slot;
+            }
+        }
+        return count(page);
     }
 
     /** Splits the page at this level of the path if its parent has room for another child. */
@@ -102,13 +148,7 @@ final class TreeBalance {
             return highest;
         }
         final int half = SlottedPage.usedLength(page) / 2;
-        int slot = 0;
-        int length = 0;
-        while (slot < highest && (slot == 0 || length < half)) {
-            length += SLOT_LENGTH + PageLayout.cellLength(page, slot);
-            slot++;
-        }
-        return slot;
+        return Math.min(highest, cellsWithin(page, half - 1) + 1);
     }
 
     /** Returns how many leading bytes of the key in {@code slot} are needed to distinguish it from the previous key. */

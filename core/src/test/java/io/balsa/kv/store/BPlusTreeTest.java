@@ -196,6 +196,20 @@ class BPlusTreeTest {
     }
 
     @Test
+    void shouldFillPagesWhenKeysAscendUnderSeveralPrefixes() {
+        final int count = 9_000;
+        final byte[] value = new byte[256];
+        for (int i = 0; i < count; i++) {
+            model.put((i % 3 + "/" + (10_000 + i)).getBytes(UTF_8), value);
+        }
+
+        model.checkAll();
+        final long cellBytes = PageLayout.SLOT_LENGTH + 7 + LeafEntry.HEADER_LENGTH + value.length;
+        assertThat(tree.usedBytes()).isLessThan(count * cellBytes * 11 / 10);
+        TreeCheck.check(tree);
+    }
+
+    @Test
     void shouldFillPagesWhenKeysArriveInOrder() {
         final int count = 20_000;
         for (int i = 0; i < count; i++) {

@@ -184,10 +184,22 @@ public final class SlottedPage {
 
     /** Copies {@code fromSlot} and all later cells to the end of another page. That page must have room for them. */
     public void append(final UnsafeBuffer target, final UnsafeBuffer source, final int fromSlot) {
+        append(target, source, fromSlot, count(source));
+    }
+
+    /** Moves the first cells of a page to the end of another page. That page must have room for them. */
+    public void moveFirst(final UnsafeBuffer target, final UnsafeBuffer source, final int cellCount) {
+        final int kept = count(source) - cellCount;
+        append(target, source, 0, cellCount);
+        source.putBytes(slotOffset(0), source, slotOffset(cellCount), kept * SLOT_LENGTH);
+        truncate(source, kept);
+    }
+
+    private void append(final UnsafeBuffer target, final UnsafeBuffer source, final int fromSlot, final int endSlot) {
         compact(target);
         int to = count(target);
         int heap = heap(target);
-        for (int from = fromSlot; from < count(source); from++) {
+        for (int from = fromSlot; from < endSlot; from++) {
             final int length = cellLength(source, from);
             heap -= length;
             target.putBytes(heap, source, keyOffset(source, from), length);
