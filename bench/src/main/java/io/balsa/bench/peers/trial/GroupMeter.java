@@ -15,6 +15,8 @@ import org.agrona.collections.MutableInteger;
 record GroupMeter(PeerSystem system, PeerSetup setup, NodeProcesses nodes, TrialPlan plan) {
     /** Time in which groups come to rest, and a new process finishes its start. */
     private static final double SETTLE_SECONDS = 5;
+    /** Rate at which the groups of a host report their last commits to the other members. */
+    private static final double REPORTS_PER_SECOND = 1_000;
 
     private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -56,7 +58,7 @@ record GroupMeter(PeerSystem system, PeerSetup setup, NodeProcesses nodes, Trial
 
     private LoadFigures idle(final PeerLoad load, final CommandPort port) throws IOException, InterruptedException {
         final long bytes = nodes.liveBytes() / setup.nodes();
-        sleep(SETTLE_SECONDS);
+        sleep(SETTLE_SECONDS + setup.groupCount() / REPORTS_PER_SECOND);
         final long beforeNs = nodes.processorNs();
         sleep(plan.seconds());
         final double micros = (nodes.processorNs() - beforeNs) / 1e3 / plan.seconds() / setup.nodes();
