@@ -172,6 +172,7 @@ public final class Rest {
                 && begin(output, presentMask);
     }
 
+    /** Returns whether {@link Raft#tick} has no effect. */
     public boolean ignoresTicks() {
         return isResting;
     }

@@ -10,7 +10,6 @@ import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.requests.LeaderClock;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how much attention a replica needs on a host with many groups. There, a replica is rarely in the processor's cache, so a turn
@@ -54,7 +53,7 @@ public final class Routine {
     private long term;
     private int leaderId;
     private long appliedTerm;
-    private @Nullable Membership members;
+    private Membership members = Membership.NONE;
 
     // Ticks from the last tick until the next report and the next timer.
     private long reportTicks;
