@@ -204,7 +204,7 @@ class BPlusTreeTest {
         }
 
         model.checkAll();
-        final long cellBytes = PageLayout.SLOT_LENGTH + 7 + LeafEntry.HEADER_LENGTH + value.length;
+        final long cellBytes = PageLayout.SLOT_LENGTH + 7L + LeafEntry.HEADER_LENGTH + value.length;
         assertThat(tree.usedBytes()).isLessThan(count * cellBytes * 11 / 10);
         TreeCheck.check(tree);
     }
