@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotSink;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,11 @@ public final class AppliedSnapshot implements AutoCloseable {
                 head.commandVersion(),
                 head.hasState(),
                 head.hasFiles());
+    }
+
+    /** See {@link DiskStateMachine.Checkpoint#step}. */
+    public long stepCheckpoint() throws IOException {
+        return state instanceof DiskStateMachine.Checkpoint checkpoint ? checkpoint.step() : 0;
     }
 
     /** Completes the files of a state machine on disk. For a snapshot with files, this must precede {@link #write}. */

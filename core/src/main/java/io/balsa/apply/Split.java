@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that a command has handed to a new group.
  *
- * <p>Threading: created by the apply thread. The snapshot thread may {@link #take} the state once, while the duty cycle may discard it.
+ * <p>Threading: created by the apply thread. A split thread may {@link #take} the state once, while the duty cycle may discard it.
  */
 public final class Split {
     private final int groupId;

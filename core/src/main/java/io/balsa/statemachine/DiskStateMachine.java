@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Checkpoints replace {@link #beginSnapshot}.
  *
- * <p>Threading: as for {@link StateMachine}. Only {@link Checkpoint#finish} runs at the same time as other calls.
+ * <p>Threading: as for {@link StateMachine}. Only the methods of {@link Checkpoint} run at the same time as other calls.
  *
  * <p>Errors: if a checkpoint fails, the node tries again later. An exception from another method of this interface stops the node. So does an
  * exception from a command, a timer or a session callback, if an {@link ApplyException} is among its causes. Report each disk error that way.
@@ -101,7 +101,7 @@ public interface DiskStateMachine extends StateMachine {
     @FunctionalInterface
     interface Part {
         /**
-         * Writes a checkpoint of the new group, with the index of the command and without records. The snapshot thread calls this at most
+         * Writes a checkpoint of the new group, with the index of the command and without records. Another thread calls this at most
          * once. No command, query or {@link #writeBatch} runs between the command and the end of this call.
          *
          * @param folder as for {@link #beginCheckpoint}
@@ -112,6 +112,16 @@ public interface DiskStateMachine extends StateMachine {
     /** The remaining work of a checkpoint. */
     @FunctionalInterface
     interface Checkpoint {
+        /**
+         * Does a short piece of the work of {@link #finish}. Implement this if the checkpoint copies data. Between two calls, the snapshot
+         * thread serves other groups, and keeps to its bandwidth. It may call {@code finish} early. After an exception, it calls neither.
+         *
+         * @return the number of bytes written, or 0 if only {@code finish} is left
+         */
+        default long step() throws IOException {
+            return 0;
+        }
+
         /**
          * Completes the files of the checkpoint; the node then syncs them. The snapshot thread calls this once, while further commands are
          * applied. If the node stops first, it does not call this method.

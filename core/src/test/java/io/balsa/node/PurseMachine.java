@@ -30,6 +30,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
     volatile boolean writesParts = true;
 
     volatile boolean failsParts;
+    volatile Runnable beforeWrite = () -> {};
     private Timers timers;
 
     static byte[] command(final Kind kind, final int number) {
@@ -109,6 +110,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
 
         @Override
         public boolean write(final SnapshotSink sink) throws IOException {
+            beforeWrite.run();
             if (isPart && failsParts) {
                 throw new IOException("failed by the test");
             }

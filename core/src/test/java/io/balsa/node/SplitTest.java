@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +107,28 @@ class SplitTest {
         assertThat(List.of(coins(0), coins(1))).containsExactly(13L, 57L);
         assertThat(hosts.host(1).groups()).containsExactly(0, 1);
         assertThatThrownBy(() -> await(send(0, Kind.SPLIT, 2))).hasMessageContaining("used before");
+    }
+
+    @Test
+    void shouldSplitAndRemoveWhileASnapshotAndASplitOfOtherGroupsBlock() {
+        snapshotEntries = 20;
+        start(1, false);
+        hosts.create(IntStream.of(8, 9), 1);
+        final Semaphore gate = new Semaphore(0);
+        IntStream.of(8, 9).forEach(id -> purse(1, id).beforeWrite = gate::acquireUninterruptibly);
+        final CompletableFuture<byte[]> blocked = send(8, Kind.SPLIT, 7);
+        try {
+            Spin.until(() -> countOf(send(9, Kind.ADD, 1)) > 0 && gate.getQueueLength() == 2);
+
+            await(send(0, Kind.SPLIT, 1));
+
+            assertThat(List.of(coins(0), coins(1))).containsExactly(50L, 50L);
+            await(hosts.host(1).remove(1));
+            assertThat(blocked).isNotDone();
+        } finally {
+            gate.release(Integer.MAX_VALUE);
+        }
+        await(blocked);
     }
 
     @Thorough

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -147,18 +147,25 @@ final class Database {
             throw new IllegalArgumentException("the limit of a scan is negative: limit=" + limit);
         }
         final List<Map.Entry<byte[], byte[]>> found = new ArrayList<>();
-        scan(snapshot, from, untilExclusive, limit, (key, value) -> found.add(Map.entry(key, value)));
+        checkIntact();
+        if (limit > 0) {
+            scan(
+                    snapshot,
+                    from,
+                    untilExclusive,
+                    (key, value) -> found.add(Map.entry(key, value)) && found.size() < limit);
+        }
         return found;
     }
 
+    /** @param found gets each key and its value, and returns whether the scan continues */
     void scan(
             final @Nullable Snapshot snapshot,
             final byte[] from,
             final byte @Nullable [] until,
-            final long limit,
-            final BiConsumer<byte[], byte[]> found) {
+            final BiPredicate<byte[], byte[]> found) {
         checkIntact();
-        if (limit == 0 || (until != null && Arrays.compareUnsigned(from, until) >= 0)) {
+        if (until != null && Arrays.compareUnsigned(from, until) >= 0) {
             return;
         }
         final byte[] storedEnd = space.end(until);
@@ -167,12 +174,9 @@ final class Database {
                 RocksIterator keys = snapshot == null
                         ? unwritten.newIteratorWithBase(engine.ofService, rocks.newIterator(range), range)
                         : rocks.newIterator(range.setSnapshot(snapshot))) {
-            long count = 0;
-            for (keys.seek(space.stored(from)); keys.isValid(); keys.next()) {
-                found.accept(space.plain(keys.key()), keys.value());
-                if (++count == limit) {
-                    break;
-                }
+            keys.seek(space.stored(from));
+            while (keys.isValid() && found.test(space.plain(keys.key()), keys.value())) {
+                keys.next();
             }
             keys.status();
         } catch (final RocksDBException e) {
@@ -363,7 +367,10 @@ final class Database {
     /** Returns a hash of all keys and values. */
     long contentHash() {
         final long[] hash = {StateHash.SEED};
-        scan(null, new byte[0], null, Long.MAX_VALUE, (key, value) -> hash[0] = mix(mix(hash[0], key), value));
+        scan(null, new byte[0], null, (key, value) -> {
+            hash[0] = mix(mix(hash[0], key), value);
+            return true;
+        });
         return hash[0];
     }
 

@@ -297,12 +297,22 @@ public final class DiskState {
     }
 
     /** Finishes a checkpoint once: when its snapshot is written, or earlier if the state is about to be replaced. */
-    private static final class SingleFinish implements StateSnapshot {
+    private static final class SingleFinish implements StateSnapshot, DiskStateMachine.Checkpoint {
         private DiskStateMachine.@Nullable Checkpoint unfinished;
         private @Nullable Exception failure;
 
         SingleFinish(final DiskStateMachine.Checkpoint unfinished) {
             this.unfinished = unfinished;
+        }
+
+        @Override
+        public synchronized long step() throws IOException {
+            try {
+                return unfinished == null ? 0 : unfinished.step();
+            } catch (final IOException | RuntimeException e) {
+                unfinished = null;
+                throw e;
+            }
         }
 
         synchronized void run() {
@@ -322,14 +332,19 @@ public final class DiskState {
         }
 
         @Override
-        public synchronized boolean write(final SnapshotSink sink) throws IOException {
+        public boolean write(final SnapshotSink sink) throws IOException {
+            finish();
+            return false;
+        }
+
+        @Override
+        public synchronized void finish() throws IOException {
             run();
             if (failure instanceof IOException e) {
                 throw e;
             } else if (failure instanceof RuntimeException e) {
                 throw e;
             }
-            return false;
         }
     }
 }

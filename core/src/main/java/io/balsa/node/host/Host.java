@@ -176,6 +176,7 @@ public final class Host implements AutoCloseable {
     }
 
     void prepareThreadsToEnd() {
+        splitWorkers().forEach(worker -> worker.idleStrategy().prepareToEnd());
         Stream.of(diskWorker(), watchWorker(), groupWorker)
                 .filter(Objects::nonNull)
                 .forEach(worker -> worker.idleStrategy().prepareToEnd());
@@ -195,6 +196,10 @@ public final class Host implements AutoCloseable {
     /** Returns the agent for all disk work except syncs. It also prepares the next log segment, unless a separate thread does that. */
     Worker diskWorker() {
         return new Worker(new CompositeAgent(diskWork), snapshotThread.idleStrategy());
+    }
+
+    Stream<Worker> splitWorkers() {
+        return snapshotThread.splitThreads().stream().map(thread -> new Worker(thread, thread.idleStrategy()));
     }
 
     Worker watchWorker() {

@@ -40,7 +40,7 @@ public final class HostRunner implements AutoCloseable {
     private static final int NO_TIMEOUT = 0;
 
     private record Job(String name, AgentRunner runner, int timeoutMs) {
-        /** Only the snapshot thread and the group worker may block while requests go on. They alone have a timeout. */
+        /** Only the snapshot thread, the split threads and the group worker may block while requests go on. They alone have a timeout. */
         boolean servesRequests() {
             return timeoutMs == NO_TIMEOUT;
         }
@@ -98,6 +98,7 @@ public final class HostRunner implements AutoCloseable {
 
     private void addDiskJobs(final boolean isAdaptive) {
         addInterruptible("snapshot-", host.diskWorker());
+        host.splitWorkers().forEach(worker -> addInterruptible("split-", worker));
         addInterruptible("groups-", host.groupWorker());
         for (final Loop loop : host.loops()) {
             add("segment-", loop.segmentAgent().idleStrategy(), loop.segmentAgent());

@@ -35,7 +35,7 @@ public final class InvokedAgents implements AutoCloseable {
         disk = new AgentInvoker(
                 onDiskError,
                 null,
-                all(Stream.of(host.diskWorker(), host.groupWorker())
+                all(Stream.concat(host.splitWorkers(), Stream.of(host.diskWorker(), host.groupWorker()))
                         .filter(Objects::nonNull)
                         .map(Host.Worker::agent)));
         final ApplyThread applyThread = host.applyThread();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the first snapshot of a group that a split creates. It is not paced, because two groups wait for it.
  *
- * <p>Threading: the snapshot thread, as a job of the parent.
+ * <p>Threading: a {@link SplitThread}, as a job of the parent.
  */
 final class FirstSnapshot implements AutoCloseable {
     final CompletableFuture<Void> written = new CompletableFuture<>();

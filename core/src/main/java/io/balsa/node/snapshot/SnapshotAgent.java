@@ -35,6 +35,7 @@ public final class SnapshotAgent implements Agent {
     private @Nullable AppliedSnapshot snapshot;
     private @Nullable SnapshotWriter writer;
     private @Nullable CheckpointScan scan;
+    private long checkpointBytes;
 
     /**
      * Creates an idle agent.
@@ -99,9 +100,9 @@ public final class SnapshotAgent implements Agent {
         return snapshot != null || offered.get() != null;
     }
 
-    /** Same as {@link #writtenBytes}, plus a share of the bytes that were read from a checkpoint. */
+    /** Same as {@link #writtenBytes}, plus the bytes that were written to a checkpoint, and a share of those that were read from it. */
     long pacedBytes() {
-        return writtenBytes() + (scan == null ? 0 : scan.readBytes() / READS_PER_WRITE);
+        return writtenBytes() + checkpointBytes + (scan == null ? 0 : scan.readBytes() / READS_PER_WRITE);
     }
 
     @Override
@@ -140,8 +141,12 @@ public final class SnapshotAgent implements Agent {
     private void step(final AppliedSnapshot underWay) throws IOException {
         final SnapshotWriter opened = writer;
         if (scan == null && underWay.head().hasFiles()) {
-            underWay.finishCheckpoint();
-            scan = new CheckpointScan(store, underWay.head());
+            final long bytes = underWay.stepCheckpoint();
+            checkpointBytes += bytes;
+            if (bytes <= 0) {
+                underWay.finishCheckpoint();
+                scan = new CheckpointScan(store, underWay.head());
+            }
         } else if (opened == null) {
             if (scan == null || !scan.step()) {
                 begin(underWay);
@@ -171,6 +176,7 @@ public final class SnapshotAgent implements Agent {
         snapshot = null;
         CloseHelper.close(scan);
         scan = null;
+        checkpointBytes = 0;
         Exception told = error;
         try (ended;
                 opened) {

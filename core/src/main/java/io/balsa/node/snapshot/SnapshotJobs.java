@@ -4,13 +4,16 @@ import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
 import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -20,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The work of the snapshot thread for one replica. The parts that have buffers or open files exist only while they are in use.
  *
- * <p>Threading: the snapshot thread, except where a method says otherwise.
+ * <p>Threading: the snapshot thread, except where a method says otherwise. It takes turns with the {@link SplitThread}s, so two views of
+ * one state are never written at the same time. No thread waits for its turn.
  */
 final class SnapshotJobs {
+    /** Result of a step that could not run, because another thread works for this replica. */
+    static final int OCCUPIED = -1;
+
     /** Time without work after which open files may be closed early. The pause between two requests of a reader is shorter. */
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -38,6 +45,8 @@ final class SnapshotJobs {
     private final LocalReplica replica;
     private final Runnable wakeReplica;
     private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final ReentrantLock turn = new ReentrantLock();
+    private final IntSupplier step = this::step;
 
     /** Null with a shared log, and {@code stale} is null for a state in memory. */
     private final @Nullable SnapshotSpace space;
@@ -52,6 +61,7 @@ final class SnapshotJobs {
     private boolean isActive;
     private long workedNs;
     private volatile boolean isUnderWay;
+    private volatile boolean splitWantsTurn;
     private volatile boolean lacksRoom;
     private volatile @Nullable Throwable failure;
     private volatile boolean isClosing;
@@ -169,17 +179,57 @@ final class SnapshotJobs {
             job.close();
         } else {
             child = job;
-            wake();
+            thread.addSplitJob(this, () -> continueChild(job));
         }
         return job.written;
+    }
+
+    void loadFirst(final SnapshotReader snapshot) {
+        loader.offer(snapshot);
+        thread.addSplitJob(this, loader::doWork);
     }
 
     boolean tryClose() {
         if (!isClosing) {
             isClosing = true;
             wake();
+            if (thread.hasGroups) {
+                // A view is closed by the thread that writes it.
+                thread.addSplitJob(this, () -> writer.hasSnapshot() ? 0 : step());
+            }
         }
         return isClosed;
+    }
+
+    // ---- For the split threads
+
+    /** Returns the result of the step, or {@link #OCCUPIED}. */
+    int tryOnSplitThread(final IntSupplier job) {
+        final int work = tryRun(job);
+        splitWantsTurn = work == OCCUPIED;
+        if (work != OCCUPIED) {
+            // The snapshot thread may have skipped this replica meanwhile.
+            wake();
+        }
+        return work;
+    }
+
+    private int continueChild(final FirstSnapshot job) {
+        if (!isClosing && !job.written.isDone()) {
+            job.step();
+            return 1;
+        }
+        try (job) {
+            forget(job);
+        }
+        return 0;
+    }
+
+    /** Releases the handed state. The next split may already have replaced the job. */
+    private synchronized void forget(final FirstSnapshot job) {
+        if (job.equals(child)) {
+            child = null;
+        }
     }
 
     // ---- For the snapshot thread
@@ -193,8 +243,15 @@ final class SnapshotJobs {
     }
 
     int doWork() {
+        return splitWantsTurn ? 0 : Math.max(0, tryRun(step));
+    }
+
+    private int tryRun(final IntSupplier job) {
+        if (!turn.tryLock()) {
+            return OCCUPIED;
+        }
         try {
-            return step();
+            return job.getAsInt();
         } catch (final RuntimeException | Error e) {
             if (!thread.hasGroups) {
                 throw e;
@@ -203,18 +260,21 @@ final class SnapshotJobs {
             isClosing = true;
             wakeReplica.run();
             return isClosed ? 0 : 1;
+        } finally {
+            turn.unlock();
         }
     }
 
     private int step() {
         if (isClosing) {
-            close();
-            wakeReplica.run();
+            if (child == null) {
+                close();
+                wakeReplica.run();
+            }
             return 0;
         }
         final int work = transfer()
                 + loader.doWork()
-                + continueChild()
                 + freeSpace()
                 + thread.budget.write(writer, thread.clock.nanoTime())
                 + read();
@@ -224,26 +284,6 @@ final class SnapshotJobs {
         }
         isUnderWay = writer.hasSnapshot() || (transfer != null && transfer.isUnderWay());
         return work;
-    }
-
-    private int continueChild() {
-        final FirstSnapshot job = child;
-        if (job == null) {
-            return 0;
-        }
-        if (job.written.isDone()) {
-            forget(job);
-        } else {
-            job.step();
-        }
-        return 1;
-    }
-
-    /** Releases the handed state. The next split may already have replaced the job. */
-    private synchronized void forget(final FirstSnapshot job) {
-        if (job.equals(child)) {
-            child = null;
-        }
     }
 
     private int transfer() {
@@ -284,14 +324,24 @@ final class SnapshotJobs {
 
     /** Returns whether the replica needs no visit until it is woken. Called after a visit without work. */
     boolean tryDeactivate(final boolean isCrowded) {
+        if (turn.tryLock()) {
+            try {
+                deactivateIfIdle(isCrowded);
+            } finally {
+                turn.unlock();
+            }
+        }
+        return !isActive;
+    }
+
+    private void deactivateIfIdle(final boolean isCrowded) {
         final SnapshotReads opened = reads;
         final boolean hasOpenFile = (transfer != null && transfer.hasReaders()) || (opened != null && opened.isInUse());
         final boolean mayClose = !hasOpenFile || (isCrowded && thread.clock.nanoTime() - workedNs >= IDLE_NS);
-        if (isClosed || (space == null && !isUnderWay && mayClose)) {
+        if (isClosed || (space == null && child == null && !isUnderWay && mayClose)) {
             CloseHelper.quietClose(this::closeFiles);
             isActive = false;
         }
-        return !isActive;
     }
 
     boolean hasFilesToWatch() {
@@ -299,7 +349,16 @@ final class SnapshotJobs {
     }
 
     /** Ends all work. After the end of the snapshot thread, any thread may call this. */
-    synchronized void close() {
+    void close() {
+        turn.lock();
+        try {
+            closeParts();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private synchronized void closeParts() {
         try {
             CloseHelper.closeAll(this::closeFiles, loader::onClose, writer::onClose, child);
         } finally {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
- * see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception stops the replica, because the
- * state may be partly replaced.
+ * see {@link ApplyAgent#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
+ * because the state may be partly replaced.
  */
 final class SnapshotLoader implements Agent {
     private final ApplyAgent apply;

@@ -3,11 +3,15 @@ package io.balsa.node.snapshot;
 import io.balsa.log.segment.ParkUntil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -36,6 +40,7 @@ public final class SnapshotThread implements Agent {
     private final Queue<SnapshotJobs> active = new ArrayDeque<>();
     private final Queue<SnapshotJobs> served = new ArrayDeque<>();
     private final Set<SnapshotJobs> watched = new LinkedHashSet<>();
+    private final List<SplitThread> splitThreads;
     private final ParkUntil idleStrategy;
     private boolean waitsForTime;
     private long watchedNs;
@@ -50,6 +55,9 @@ public final class SnapshotThread implements Agent {
         this.policy = policy;
         this.clock = clock;
         this.hasGroups = hasGroups;
+        splitThreads = Stream.generate(SplitThread::new)
+                .limit(hasGroups ? SplitThread.COUNT : 0)
+                .toList();
         watchedNs = clock.nanoTime();
         budget = new SnapshotBudget(policy.writeBytesPerSecond(), sendBytesPerSecond, watchedNs);
         idleStrategy = new ParkUntil(() -> !woken.isEmpty(), () -> waitsForTime ? TIMER_NS : ParkUntil.USUAL_NS);
@@ -58,6 +66,16 @@ public final class SnapshotThread implements Agent {
     @Override
     public String roleName() {
         return "snapshot";
+    }
+
+    /** Returns the agents that must run beside this one, and end before it. */
+    public List<SplitThread> splitThreads() {
+        return splitThreads;
+    }
+
+    synchronized void addSplitJob(final SnapshotJobs jobs, final IntSupplier step) {
+        Collections.min(splitThreads, Comparator.comparingInt(SplitThread::jobCount))
+                .add(jobs, step);
     }
 
     void wake(final SnapshotJobs jobs) {

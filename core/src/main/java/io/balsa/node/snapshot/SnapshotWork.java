@@ -169,9 +169,8 @@ public final class SnapshotWork {
         return jobs.writeChild(split, head, directory);
     }
 
-    /** Loads the first snapshot of a new group on the snapshot thread, which closes the reader. */
+    /** Loads the first snapshot of a new group on another thread, which closes the reader. */
     public void load(final SnapshotReader snapshot) {
-        jobs.loader.offer(snapshot);
-        jobs.wake();
+        jobs.loadFirst(snapshot);
     }
 }

@@ -18,7 +18,7 @@
  * </pre>
  *
  * <p><b>Sharing.</b> All replicas of a host share one {@link io.balsa.node.snapshot.SnapshotThread} and one {@code SnapshotBudget}. The right
- * column above forms a replica's {@code SnapshotJobs}.
+ * column above forms a replica's {@code SnapshotJobs}. Splits have their own threads, see {@link io.balsa.node.snapshot.SplitThread}.
  *
  * <p><b>Taking.</b> The members take their snapshots at different indexes. The consensus thread only creates a view of the
  * state. That is cheap, except for a {@code TypedStateMachine}, whose {@code save} method encodes the whole state on that thread. The node
