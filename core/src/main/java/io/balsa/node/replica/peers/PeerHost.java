@@ -51,11 +51,18 @@ final class PeerHost {
 
     /** Total length of the messages that the groups have put into the queue. */
     long sentBytes;
+    /** For how many more ticks the recovered replicas wait for the reports of this host before they vote. */
+    int awaitedTicks;
 
     private final List<Pulse> pulses = new ArrayList<>();
 
     PeerHost(final int id) {
         this.id = id;
+    }
+
+    /** Restarts the wait for reports, unless it has ended. */
+    void prolongWait(final int ticks) {
+        awaitedTicks = awaitedTicks > 0 ? ticks : 0;
     }
 
     /** Returns whether the peer has shown that it is a host with many groups. */

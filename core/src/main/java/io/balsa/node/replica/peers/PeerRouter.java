@@ -43,10 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop. Allocates memory only when connections or replicas come and go.
  */
 public final class PeerRouter implements FrameHandler, Transport {
-    /**
-     * Links that a loop offers to one host per tick. Each link wakes two replicas, so a new connection must not open all at once. With
-     * 10,000 groups, the reports still arrive within the election timeout for which a restarted replica does not vote.
-     */
+    /** Links that a loop offers to one host per tick. Each link wakes two replicas, so a new connection must not open all at once. */
     static final int LINKS_PER_TICK = 512;
 
     /** Waiting groups that get a turn in one cycle. Each may add a long message to the queue. */
@@ -76,9 +73,14 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final long tickNs;
     private final long beatNs;
     private final long silenceNs;
+    private final int electionTicks;
 
     private @Nullable Transport transport;
     private long lastToken;
+    /** The replicas up to this token were recovered at the start of the host. */
+    private long lastRecoveredToken;
+
+    private long tickCount;
     private long tickAtNs;
     private long sinceBeatNs;
     private int electionsLeft;
@@ -99,7 +101,8 @@ public final class PeerRouter implements FrameHandler, Transport {
         this.counters = counters;
         tickNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS));
         beatNs = beatTicks(config) * tickNs;
-        silenceNs = config.get(NodeSetting.ELECTION_TICKS) * tickNs;
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        silenceNs = electionTicks * tickNs;
     }
 
     /** Returns the ticks between two beats. The sleep of an idle loop may delay a beat by another quarter of an election timeout. */
@@ -111,6 +114,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** Sets the transport, and makes it batch its writes. From now on, the loop uses this router as its transport. */
     public void connect(final Transport connections, final long nowNs) {
         transport = connections;
+        lastRecoveredToken = lastToken;
         tickAtNs = nowNs;
         connections.batchWrites();
     }
@@ -152,6 +156,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     public void onPeerConnected(final int peerId) {
         onPeerDisconnected(peerId);
         final PeerHost host = new PeerHost(peerId);
+        host.awaitedTicks = tickCount <= electionTicks && replicas.size() > LINKS_PER_TICK ? electionTicks : 0;
         hosts.add(host);
         hostById.put(peerId, host);
         replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
@@ -196,6 +201,9 @@ public final class PeerRouter implements FrameHandler, Transport {
             final boolean isLinked = templateId != LinkDecoder.TEMPLATE_ID
                     && templateId != AnnouncementDecoder.TEMPLATE_ID
                     && tryHear(replica, from, templateId);
+            if (isLinked && templateId == VoteRequestDecoder.TEMPLATE_ID && awaitsReport(replica)) {
+                return true;
+            }
             return isLinked
                     ? replica.handler.onFrame(from, buffer, offset, length)
                     : onUnlinked(replica, from, buffer, offset, length);
@@ -205,7 +213,28 @@ public final class PeerRouter implements FrameHandler, Transport {
         }
     }
 
-    private static boolean tryHear(final ReplicaLinks replica, final int from, final int templateId) {
+    /**
+     * Returns whether a replica must stay out of elections. Its disk may be an old copy, which it learns from the reports of the others. The
+     * core waits one election timeout for them, but many links take longer to open. So that wait counts from the last of these links.
+     */
+    private boolean awaitsReport(final ReplicaLinks replica) {
+        for (int i = 0; i < hosts.size() && replica.token <= lastRecoveredToken; i++) {
+            final PeerHost host = hosts.get(i);
+            final ReplicaLinks.Link link = replica.find(host.id);
+            if (host.awaitedTicks > 0 && (link == null || !link.hasHeardReport)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void noteLinking(final PeerHost host, final @Nullable ReplicaLinks replica) {
+        if (replica != null && replica.token <= lastRecoveredToken) {
+            host.prolongWait(electionTicks);
+        }
+    }
+
+    private boolean tryHear(final ReplicaLinks replica, final int from, final int templateId) {
         final ReplicaLinks.Link link = replica.find(from);
         if (link == null || !link.isOpen) {
             return false;
@@ -216,7 +245,10 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (isRoutine(link, templateId)) {
             replica.owner.markRoutine();
         } else {
-            link.hasHeardReport |= templateId == IndexReportDecoder.TEMPLATE_ID;
+            if (templateId == IndexReportDecoder.TEMPLATE_ID) {
+                link.hasHeardReport = true;
+                noteLinking(link.host, replica);
+            }
             replica.owner.markReady();
         }
         return true;
@@ -326,6 +358,7 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     private void tick(final long elapsedNs) {
         watchedAtNs.setRelease(tickAtNs);
+        tickCount++;
         electionsLeft = ELECTIONS_PER_TICK;
         while (electionsLeft > 0 && !candidates.isEmpty()) {
             final ReplicaLinks replica = candidates.remove();
@@ -341,6 +374,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         sinceBeatNs %= beatNs;
         for (int i = hosts.size() - 1; i >= 0; i--) {
             final PeerHost host = hosts.get(i);
+            host.awaitedTicks = Math.max(0, host.awaitedTicks - 1);
             if (isBeatDue) {
                 codecs.hostBeatOut
                         .wrap(
@@ -358,7 +392,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             for (long left = LINKS_PER_TICK * (elapsedNs / tickNs);
                     left > 0 && !host.untoldGroups.isEmpty() && tryTell(host, host.untoldGroups.peekInt());
                     left--) {
-                host.untoldGroups.pollInt();
+                noteLinking(host, replicas.get(host.untoldGroups.pollInt()));
             }
         }
     }
@@ -395,10 +429,12 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** Only the start of an election needs the budget. The core repeats a refused request in its next turn. */
     boolean admitsVoteRequest(final ReplicaLinks replica, final DirectBuffer message, final int offset) {
         voteRequest.wrap(message, offset + PeerMessage.BLOCK_OFFSET, VoteRequestDecoder.BLOCK_LENGTH, 0);
+        final boolean mustWait = awaitsReport(replica);
+        replica.mayCampaign &= !mustWait;
         if (!voteRequest.flags().preVote() || replica.mayCampaign) {
             return true;
         }
-        if (electionsLeft > 0) {
+        if (electionsLeft > 0 && !mustWait) {
             electionsLeft--;
             replica.mayCampaign = true;
         } else if (!replica.awaitsElection) {

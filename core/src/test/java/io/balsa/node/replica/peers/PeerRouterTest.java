@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.FrameHandler;
@@ -13,6 +14,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.testing.Seeds;
 import java.nio.ByteBuffer;
@@ -26,6 +28,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -93,6 +96,27 @@ class PeerRouterTest {
         assertThat(one.queue).hasSize(PeerRouter.LINKS_PER_TICK);
         run(5);
         assertThat(two.groups.values()).allMatch(group -> group.peerSerial != 0);
+    }
+
+    @Test
+    void shouldKeepARecoveredReplicaOutOfElectionsWhileAReportMayBeInTheBacklog() {
+        final int electionTicks = (int) NodeSetting.ELECTION_TICKS.defaultValue();
+        IntStream.range(0, (electionTicks + 10) * PeerRouter.LINKS_PER_TICK).forEach(one::add);
+        two.add(0);
+        one.router.connect(one, 0);
+        connect();
+        one.router.onPeerConnected(3);
+
+        run(2 * electionTicks);
+
+        assertThat(one.groups.get(0).ask(true)).isFalse();
+        assertThat(two.groups.get(0).ask(true)).isTrue();
+        run(15);
+        assertThat(one.groups.get(0).isAsked).isFalse();
+        assertThat(one.groups.get(0).ask(true)).isTrue();
+        two.groups.get(0).ask(true);
+        run(1);
+        assertThat(one.groups.get(0).isAsked).isTrue();
     }
 
     @Test
@@ -282,7 +306,7 @@ class PeerRouterTest {
                 final int to, final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[length + body.remaining()]);
             frame.putBytes(0, message, offset, length);
-            return !isFull && queue.add(frame);
+            return to != peerId || (!isFull && queue.add(frame));
         }
 
         @Override
@@ -314,6 +338,7 @@ class PeerRouterTest {
         private boolean isOpen;
         private boolean hasReported;
         private boolean isReady;
+        private boolean isAsked;
         private boolean isCandidate = true;
 
         Group(final Side side, final int groupId) {
@@ -346,6 +371,8 @@ class PeerRouterTest {
             if (PeerMessage.templateId(buffer, offset) == IndexReportDecoder.TEMPLATE_ID) {
                 assertThat(peerSerial).as("one report per link").isZero();
                 peerSerial = buffer.getLong(block + IndexReportDecoder.heldIndexEncodingOffset());
+            } else if (PeerMessage.templateId(buffer, offset) == VoteRequestDecoder.TEMPLATE_ID) {
+                isAsked = true;
             } else {
                 assertThat(buffer.getLong(block + HeartbeatDecoder.termEncodingOffset()))
                         .as("sender")
