@@ -1,6 +1,7 @@
 package io.balsa.log.shared;
 
 import io.balsa.log.segment.QueuedLog;
+import io.balsa.log.segment.SegmentedLog;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -16,6 +17,9 @@ import java.util.function.LongSupplier;
  *   <li>All states and entries that remain before the horizon are copied to the end of the log.
  *   <li>When the copies are durable, the segments leave the log.
  * </ol>
+ *
+ * <p>When removed groups have left much in the log, a <em>purge</em> returns that space to the file system. It is a round that frees all
+ * segments but the last, and asks no group.
  *
  * <p>Threading: the duty cycle.
  */
@@ -41,11 +45,17 @@ final class Collector {
 
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+    /** A purge waits this long, so that it covers a series of removals. */
+    private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
+    /** A purge copies at most this many bytes for each byte of the removed groups. */
+    private static final int PURGE_COST = 8;
 
     private final LogParts parts;
     private final QueuedLog log;
     private final RecordWriter writer;
+    private final SegmentedLog files;
     private final List<StoredGroup> groups;
+    private final Tombstones tombstones;
     private final SharedLogConfig config;
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
@@ -57,6 +67,7 @@ final class Collector {
     private long startNs;
     private boolean wasFull;
     private int nextGroup;
+    private int nextTombstone;
     private long nextIndex;
     /** The written bytes of the log at the end of the last step. */
     private long writtenBytes;
@@ -66,23 +77,46 @@ final class Collector {
     private long copiedBytes;
     private long liveBytesAfterRound;
 
-    /** @param groups all groups and tombstones; the list never shrinks */
+    /** What the groups that were removed since the last purge have written. */
+    private long removedBytes;
+
+    private boolean wantsPurge;
+    private boolean isPurge;
+    private boolean reusesFiles = true;
+    private long purgeWantedNs;
+
+    /** @param groups all groups, and some removed ones; the list never shrinks */
     Collector(
             final LogParts parts,
+            final SegmentedLog files,
             final List<StoredGroup> groups,
+            final Tombstones tombstones,
             final SharedLogConfig config,
             final LongSupplier freeBytes) {
         this.parts = parts;
+        this.files = files;
         this.groups = groups;
+        this.tombstones = tombstones;
         this.config = config;
         this.freeBytes = freeBytes;
         log = parts.log();
         writer = parts.writer();
     }
 
+    /** Counts the entries that a removed group has written. */
+    void onRemoved(final long bytes) {
+        removedBytes += bytes;
+    }
+
     void tick(final long nowNs) {
         final boolean isFull = !writer.whyNoRoom().isEmpty();
-        if (phase == Phase.IDLE) {
+        planPurge(nowNs);
+        if (wantsPurge
+                && nowNs - purgeWantedNs >= PURGE_DELAY_NS
+                && !isFull
+                && (phase == Phase.IDLE || phase == Phase.WAIT)) {
+            beginPurge(nowNs);
+        } else if (phase == Phase.IDLE) {
             measure();
             noteLateCompactions();
             if (isFull ? !wasFull || nowNs - startNs > FULL_WAIT_NS : isDue()) {
@@ -91,6 +125,7 @@ final class Collector {
                 asked.clear();
                 startNs = nowNs;
                 wasFull = isFull;
+                isPurge = false;
                 enter(horizon > log.firstIndex() ? Phase.ASK : Phase.IDLE);
             }
         } else if (phase == Phase.WAIT) {
@@ -106,9 +141,49 @@ final class Collector {
         }
     }
 
+    private void planPurge(final long nowNs) {
+        if (!wantsPurge && removedBytes >= leastPurgedBytes()) {
+            wantsPurge = true;
+            purgeWantedNs = nowNs;
+            reusesFiles = false;
+        }
+        reusesFiles |= !wantsPurge && !(isPurge && phase != Phase.IDLE) && nowNs - purgeWantedNs > WAIT_NS;
+        files.reuseFiles(reusesFiles);
+    }
+
+    private long leastPurgedBytes() {
+        return Math.max(config.log().segmentBytes(), liveBytes() / PURGE_COST);
+    }
+
+    private void beginPurge(final long nowNs) {
+        purgeWantedNs = nowNs;
+        // The copies must not fill the disk. Usual rounds then make room first, because the budget follows the free
+        // space.
+        if (liveBytes() > freeBytes.getAsLong() / 2) {
+            return;
+        }
+        wantsPurge = false;
+        removedBytes = 0;
+        measure();
+        if (fileBytes - liveBytes() > leastPurgedBytes()) {
+            horizon = log.firstIndexWithin(0, log.lastIndex());
+            wasFull = false;
+            isPurge = true;
+            copiedBytes = 0;
+            enter(Phase.COPY);
+        }
+    }
+
+    private long liveBytes() {
+        return writer.liveBytes() + (long) tombstones.rowCount() * Records.STATE_BYTES;
+    }
+
     /** Copies that free no segment would waste the last room. A later round would then lack it. */
     private boolean doCopiesFit() {
         long bytes = 0;
+        for (int row = 0; row < tombstones.rowCount(); row++) {
+            bytes += tombstones.isBefore(row, horizon) ? Records.STATE_BYTES : 0;
+        }
         for (final StoredGroup group : asked) {
             bytes += hasOldStart(group) ? (lastOldIndex(group) - group.baseIndex) * group.bytesPerEntry() : 0;
         }
@@ -138,7 +213,7 @@ final class Collector {
     }
 
     private boolean isDue() {
-        final long liveBytes = writer.liveBytes();
+        final long liveBytes = liveBytes();
         final boolean wouldCopyAgain = fileBytes <= SLACK * copiedBytes && liveBytes >= liveBytesAfterRound / 2;
         final long worthwhileBytes = SLACK * Math.max(liveBytes, config.log().segmentBytes());
         return !wouldCopyAgain && fileBytes > Math.min(budgetBytes, worthwhileBytes);
@@ -147,6 +222,7 @@ final class Collector {
     private void enter(final Phase next) {
         phase = next;
         nextGroup = 0;
+        nextTombstone = 0;
         nextIndex = 0;
         writtenBytes = writer.writtenBytes();
     }
@@ -170,7 +246,8 @@ final class Collector {
     }
 
     private void ask() {
-        final long smallBytes = wasFull ? 0 : Math.min(SMALL_GROUP_BYTES, budgetBytes / SMALL_PART / groups.size());
+        final long smallBytes =
+                wasFull ? 0 : Math.min(SMALL_GROUP_BYTES, budgetBytes / SMALL_PART / Math.max(1, groups.size()));
         for (int i = 0; i < STEP_GROUPS && nextGroup < groups.size(); i++) {
             final StoredGroup group = groups.get(nextGroup++);
             if (group.bytes > smallBytes && hasOldStart(group)) {
@@ -217,10 +294,14 @@ final class Collector {
             nextGroup++;
             nextIndex = 0;
         }
+        while (nextGroup == groups.size() && nextTombstone < tombstones.rowCount() && tryCopyTombstone()) {
+            nextTombstone++;
+        }
         writer.flush();
         writtenBytes = writer.writtenBytes();
-        copiedBytes += writtenBytes - beforeBytes;
-        if (nextGroup == groups.size()) {
+        // The copies of a purge say nothing about groups that cannot compact.
+        copiedBytes += isPurge ? 0 : writtenBytes - beforeBytes;
+        if (nextGroup == groups.size() && nextTombstone == tombstones.rowCount()) {
             phase = Phase.SYNC;
             writer.whenDurable(this::free);
         } else {
@@ -246,11 +327,28 @@ final class Collector {
             }
         }
         writer.endRunOf(group);
-        if (group.statePosition < horizon) {
+        if (group.statePosition < horizon && !group.isRemoved) {
             if (leftBytes <= 0 || !hasRoom(Records.STATE_BYTES)) {
                 return false;
             }
             writer.writeState(group);
+            leftBytes -= Records.STATE_BYTES;
+        }
+        return true;
+    }
+
+    private boolean tryCopyTombstone() {
+        if (leftBytes <= 0) {
+            return false;
+        }
+        leftBytes -= LOOK_BYTES;
+        if (tombstones.isBefore(nextTombstone, horizon)) {
+            if (!hasRoom(writer.roomForCopy(Records.STATE_BYTES))) {
+                return false;
+            }
+            final StoredGroup tombstone = tombstones.at(nextTombstone);
+            writer.writeState(tombstone);
+            tombstones.put(tombstone);
             leftBytes -= Records.STATE_BYTES;
         }
         return true;
@@ -268,7 +366,7 @@ final class Collector {
     private void free() {
         parts.source().release();
         log.compactPrefix(horizon);
-        liveBytesAfterRound = writer.liveBytes();
+        liveBytesAfterRound = liveBytes();
         phase = Phase.IDLE;
     }
 }

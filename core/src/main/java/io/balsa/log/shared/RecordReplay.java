@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Rebuilds the groups from consecutive records, in one pass. Threading: one owner. */
 final class RecordReplay implements EntryConsumer {
@@ -20,7 +21,7 @@ final class RecordReplay implements EntryConsumer {
         private final NavigableMap<Long, Head> heads = new TreeMap<>();
         private long previousIndex;
         private long previousTerm;
-        private long seenBytes;
+
         private long seenCount;
 
         Found(final StoredGroup group) {
@@ -31,9 +32,18 @@ final class RecordReplay implements EntryConsumer {
     private final Int2ObjectHashMap<Found> groups = new Int2ObjectHashMap<>();
     private final Records records = new Records();
     private final PagePool pool;
+    private final @Nullable Tombstones tombstones;
+    private long removedBytes;
 
-    RecordReplay(final PagePool pool) {
+    /** @param tombstones takes the removed groups at once, which saves memory; null to keep them among the others */
+    RecordReplay(final PagePool pool, final @Nullable Tombstones tombstones) {
         this.pool = pool;
+        this.tombstones = tombstones;
+    }
+
+    /** Returns the length of the entries of the groups that went to the tombstones. */
+    long removedBytes() {
+        return removedBytes;
     }
 
     @Override
@@ -54,6 +64,13 @@ final class RecordReplay implements EntryConsumer {
         if (type == Records.STATE) {
             records.decode(buffer, payload, found.group);
             onState(found, position);
+            if (tombstones != null && found.group.isRemoved) {
+                tombstones.put(found.group);
+                groups.remove(groupId);
+                removedBytes += found.group.totalBytes;
+            } else if (tombstones != null) {
+                tombstones.supersede(groupId);
+            }
         } else if (type == Records.RUN) {
             for (int at = payload + Records.CONTENT_OFFSET;
                     at < payload + payloadLength;
@@ -89,7 +106,7 @@ final class RecordReplay implements EntryConsumer {
         }
         found.previousIndex = index;
         found.previousTerm = term;
-        found.seenBytes += Records.frameBytes(buffer, at);
+        found.group.totalBytes += Records.frameBytes(buffer, at);
         found.seenCount++;
         found.group.addresses.put(index, position, at);
         found.group.lastIndex = Math.max(found.group.lastIndex, index);
@@ -100,7 +117,7 @@ final class RecordReplay implements EntryConsumer {
         final NavigableMap<Integer, StoredGroup> all = new TreeMap<>();
         for (final Found found : groups.values()) {
             final StoredGroup group = found.group;
-            group.bytes = found.seenBytes / Math.max(1, found.seenCount) * (group.lastIndex - group.baseIndex);
+            group.bytes = group.totalBytes / Math.max(1, found.seenCount) * (group.lastIndex - group.baseIndex);
             final long firstIndex = group.baseIndex + 1;
             final Map.Entry<Long, Head> before = found.heads.floorEntry(firstIndex);
             if (before != null && before.getKey() < firstIndex) {

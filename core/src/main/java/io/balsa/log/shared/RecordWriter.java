@@ -22,6 +22,8 @@ final class RecordWriter {
     private static final int SEGMENT_PART = 16;
     /** An address holds only 32 bits of a position. */
     private static final long MOST_RECORDS = Integer.MAX_VALUE;
+    /** The reserve for votes must fit into a segment, so it counts at most this many groups. */
+    private static final int MOST_RESERVED_GROUPS = 1 << 19;
 
     private final QueuedLog log;
     private final EntryBytes places;
@@ -78,6 +80,7 @@ final class RecordWriter {
     private void count(final StoredGroup group, final int length) {
         group.lastIndex++;
         group.bytes += length;
+        group.totalBytes += length;
         entryBytes += length;
     }
 
@@ -196,10 +199,14 @@ final class RecordWriter {
         syncs.afterSync(task);
     }
 
-    /** Counts a recovered or new group. The reserve grows in few steps, because a step may lengthen the next segment. */
-    void onGroup(final StoredGroup group, final int groupCount) {
+    /** Counts a recovered or new group. */
+    void onGroup(final StoredGroup group) {
         entryBytes += group.bytes;
-        voteReserveBytes = 2 * Integer.highestOneBit(groupCount) * Records.STATE_BYTES;
+    }
+
+    /** Sets the number of groups that may vote. The reserve grows in few steps, because a step may lengthen the next segment. */
+    void reserveVotes(final int groupCount) {
+        voteReserveBytes = 2 * Integer.highestOneBit(Math.min(groupCount, MOST_RESERVED_GROUPS)) * Records.STATE_BYTES;
     }
 
     /** Returns the room that a copy needs. It must leave room for votes. */
@@ -233,7 +240,7 @@ final class RecordWriter {
         return writtenBytes;
     }
 
-    /** Returns about how many bytes of the log are still needed. */
+    /** Returns about how many bytes of the log the groups still need. */
     long liveBytes() {
         return entryBytes + voteReserveBytes;
     }

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
@@ -40,10 +41,13 @@ public final class SharedLog implements LoopStorage {
 
     private final HostLayout layout;
     private final PagePool pool = new PagePool();
+    private final Tombstones tombstones = new Tombstones(pool);
+    /** A removed group stays here until a new one takes its number, because the collector may be walking the list. */
     private final List<StoredGroup> groups = new ArrayList<>();
     /** The number of each group in {@link #groups}. */
     private final Int2IntHashMap numbers = new Int2IntHashMap(-1);
 
+    private final IntArrayList freeNumbers = new IntArrayList();
     private final Set<Integer> beingRemoved = new TreeSet<>();
     private final SegmentedLog files;
     private final LogSyncAgent sync;
@@ -53,6 +57,8 @@ public final class SharedLog implements LoopStorage {
     private final Collector collector;
     private final FolderCleaner cleaner;
     private long peerIndexesNs;
+    private volatile int groupCount;
+    private volatile int tombstoneCount;
 
     /**
      * Recovers the log of a loop in a locked directory.
@@ -78,7 +84,7 @@ public final class SharedLog implements LoopStorage {
             final NanoClock clock,
             final Runnable onSynced) {
         this.layout = layout;
-        final RecordReplay replay = new RecordReplay(pool);
+        final RecordReplay replay = new RecordReplay(pool, tombstones);
         files = SegmentedLog.open(layout.disk(), directory, layout.identityOf(loop), config.log(), replay);
         try {
             final ForcedRecords forced = new ForcedRecords(files, config.policy());
@@ -89,7 +95,8 @@ public final class SharedLog implements LoopStorage {
             final EntryBytes source = new EntryBytes(log);
             parts = new LogParts(
                     log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
-            collector = new Collector(parts, groups, config, layout.disk().freeBytes(directory));
+            collector = new Collector(
+                    parts, files, groups, tombstones, config, layout.disk().freeBytes(directory));
             cleaner = new FolderCleaner(layout, onSynced);
             peerIndexesNs = clock.nanoTime();
             for (final StoredGroup group : replay.finish().values()) {
@@ -102,7 +109,9 @@ public final class SharedLog implements LoopStorage {
                 }
                 add(group);
             }
-            cleaner.delete(idsOf(true));
+            count();
+            collector.onRemoved(replay.removedBytes());
+            cleaner.delete(removedIds());
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietClose(files);
             throw e;
@@ -110,16 +119,39 @@ public final class SharedLog implements LoopStorage {
     }
 
     private void add(final StoredGroup group) {
-        if (numbers.containsKey(group.id)) {
-            groups.set(numbers.get(group.id), group);
-        } else {
+        if (freeNumbers.isEmpty()) {
             numbers.put(group.id, groups.size());
             groups.add(group);
+        } else {
+            numbers.put(group.id, freeNumbers.popInt());
+            groups.set(numbers.get(group.id), group);
         }
-        writer.onGroup(group, groups.size());
+        tombstones.supersede(group.id);
+        writer.onGroup(group);
+        count();
     }
 
+    private void count() {
+        groupCount = numbers.size();
+        tombstoneCount = tombstones.rowCount();
+        writer.reserveVotes(groupCount);
+    }
+
+    /** Returns the number of {@link #groupIds}. Any thread. */
+    public int groupCount() {
+        return groupCount;
+    }
+
+    /** Returns about how many groups have a tombstone. Any thread. */
+    public int tombstoneCount() {
+        return tombstoneCount;
+    }
+
+    /** Returns a group, or a copy of its tombstone. */
     private StoredGroup get(final int groupId) {
+        if (isRemoved(groupId)) {
+            return tombstones.get(groupId);
+        }
         if (!numbers.containsKey(groupId)) {
             throw new IllegalArgumentException("unknown group: group=" + groupId);
         }
@@ -128,35 +160,29 @@ public final class SharedLog implements LoopStorage {
 
     /** Returns whether the group is one of the {@link #groupIds}. */
     public boolean contains(final int groupId) {
-        return numbers.containsKey(groupId) && !get(groupId).isRemoved;
+        return numbers.containsKey(groupId);
     }
 
     /** Returns whether the group has a tombstone. */
     public boolean isRemoved(final int groupId) {
-        return numbers.containsKey(groupId) && get(groupId).isRemoved;
+        return tombstones.contains(groupId);
     }
 
     @Override
     public int[] groupIds() {
-        return idsOf(false);
+        return numbers.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
     }
 
     /** Returns the groups that have a tombstone, in ascending order. */
     public int[] removedIds() {
-        return idsOf(true);
-    }
-
-    private int[] idsOf(final boolean isRemoved) {
-        return groups.stream()
-                .filter(group -> group.isRemoved == isRemoved)
-                .mapToInt(group -> group.id)
-                .sorted()
-                .toArray();
+        return tombstones.ids();
     }
 
     /** Returns the number in the origin mark of a group or tombstone, 0 for none. */
     public long originOf(final int groupId) {
-        return numbers.containsKey(groupId) ? get(groupId).origin.origin().number() : 0;
+        return contains(groupId) || isRemoved(groupId)
+                ? get(groupId).origin.origin().number()
+                : 0;
     }
 
     /** See {@link ReplicaStorage#directory}. Any thread. */
@@ -209,6 +235,11 @@ public final class SharedLog implements LoopStorage {
         group.lostIndex = Math.max(1, Math.max(group.lostIndex, group.lastIndex));
         writer.keep(group, 0, 0, 0);
         group.isRemoved = true;
+        writer.flush();
+        tombstones.put(group);
+        freeNumbers.pushInt(numbers.remove(groupId));
+        count();
+        collector.onRemoved(group.totalBytes);
         beingRemoved.add(groupId);
         whenDurable(() -> cleaner.add(groupId, () -> {
             beingRemoved.remove(groupId);

@@ -35,6 +35,8 @@ final class StoredGroup {
     final RecoveredEntries recovered = new RecoveredEntries();
     /** Length of the entries. It is an estimate, because a removed entry counts with the average length. */
     long bytes;
+    /** Length of all entries that the log had at the start or has got since, including compacted ones. */
+    long totalBytes;
     /** See {@link io.balsa.log.ReplicaLog#unwantedIndex}. */
     long unwantedIndex;
 

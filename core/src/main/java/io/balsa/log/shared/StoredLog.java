@@ -87,7 +87,7 @@ public final class StoredLog {
             // Skip the old copy of a segment, and the records after a torn write.
             if (position > lastPosition && (damage != null || position <= segment.lastIndex())) {
                 if (stretches.isEmpty() || position != lastPosition + 1) {
-                    stretches.add(new RecordReplay(pool));
+                    stretches.add(new RecordReplay(pool, null));
                 }
                 stretches.get(stretches.size() - 1).onEntry(position, term, type, buffer, offset, length);
                 lastPosition = position;

@@ -23,6 +23,7 @@ import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedLogTest {
     private static final String TEXT = "x".repeat(1_000);
@@ -200,6 +203,62 @@ class SharedLogTest {
             log.cycle();
 
             assertThat(reported).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFreeTheSpaceOfARemovedGroupWithinAnIdleMinute(final boolean restarts) {
+        final SharedLogConfig roomy = new SharedLogConfig(SIZES, SyncPolicy.EVERY_BATCH, 1 << 30);
+        TestLog log = new TestLog(disk, TestLog.ROOT, roomy);
+        final ReplicaLog kept = log.shared.create(1, MEMBERS).log();
+        final ReplicaLog removed = log.shared.create(2, MEMBERS).log();
+        for (int i = 0; i < 900; i++) {
+            append(i % 3 == 0 ? kept : removed, 1, TEXT);
+            kept.requestSync(i + 1);
+            log.run(2);
+        }
+        final Path folder = log.directory.layout().logOf(0);
+        final int fileCount = disk.list(folder).size();
+
+        log.shared.remove(2, () -> {});
+        if (restarts) {
+            log.close();
+            log = new TestLog(disk, TestLog.ROOT, roomy);
+        }
+        log.runFor(Duration.ofMinutes(1));
+
+        assertThat(disk.list(folder)).hasSizeLessThanOrEqualTo(fileCount / 3 + 4);
+        log.close();
+        try (TestLog again = new TestLog(disk)) {
+            assertThat(GroupImage.of(again.shared.open(1)).entries()).hasSize(300);
+            assertThat(again.shared.removedIds()).containsExactly(2);
+        }
+    }
+
+    @Test
+    void shouldKeepAllTombstonesWithoutReservingRoomForTheirVotes() {
+        final int count = 1000;
+        try (TestLog log = new TestLog(disk)) {
+            for (int id = 0; id < count; id++) {
+                final ReplicaStorage group = log.shared.create(id, MEMBERS);
+                group.state().store(id + 1L, 2);
+                group.log().canTake(TEXT.length());
+                append(group.log(), 1, TEXT);
+                log.shared.remove(id, () -> {});
+                log.run(2);
+            }
+
+            assertThat(log.shared.files().firstIndex()).isGreaterThan(count);
+            assertThat(disk.list(log.directory.layout().logOf(0)))
+                    .allMatch(file -> disk.contentOf(file).length <= SEGMENT_BYTES);
+        }
+        try (TestLog log = new TestLog(disk)) {
+            assertThat(log.shared.removedIds()).hasSize(count);
+            for (int id = 0; id < count; id++) {
+                assertThat(GroupImage.of(log.shared.create(id, MEMBERS)))
+                        .isEqualTo(new GroupImage(id + 1L, 2, 1, 0, 0, 0, 0, List.of()));
+            }
         }
     }
 

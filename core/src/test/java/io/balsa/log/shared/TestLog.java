@@ -12,6 +12,7 @@ import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.format.LogConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,6 +27,7 @@ final class TestLog implements AutoCloseable {
     final SharedLog shared;
     LoopStorage.Listener listener = (groupId, sequence) -> {};
     private long nowNs;
+    private long cycleNs = 500_000_000L;
 
     TestLog(final Disk disk) {
         this(disk, ROOT, new SharedLogConfig(SIZES, SyncPolicy.EVERY_BATCH, 4 * SEGMENT_BYTES));
@@ -44,7 +46,7 @@ final class TestLog implements AutoCloseable {
 
     void cycle() {
         shared.poll(listener);
-        nowNs += 500_000_000L;
+        nowNs += cycleNs;
         shared.tick(nowNs);
         shared.flush();
     }
@@ -67,6 +69,12 @@ final class TestLog implements AutoCloseable {
             sync();
             background();
         }
+    }
+
+    /** Runs with cycles of the length of a tick from now on. */
+    void runFor(final Duration time) {
+        cycleNs = 10_000_000L;
+        run((int) (time.toNanos() / cycleNs));
     }
 
     static void append(final LogStore log, final long term, final String payload) {
