@@ -175,6 +175,7 @@ public final class ApplyAgent implements Agent {
     public void keepOnDisk(final DiskState state) {
         diskState = state;
         state.effects().replayInto(clock, events);
+        state.effects().borrowFrom(memory.effects);
         calls.useEffects(state.effects());
     }
 
@@ -282,6 +283,9 @@ public final class ApplyAgent implements Agent {
         if (late != null) {
             late.tick();
         }
+        if (memory.hasGroups && !isLent()) {
+            queries.dropAbandoned();
+        }
     }
 
     /** Returns for how many ticks the apply thread has been in its current turn, or {@link #unansweredTicks} if that is more. */
@@ -316,6 +320,11 @@ public final class ApplyAgent implements Agent {
     /** Returns whether new commands must wait for the apply thread or for a split. */
     public boolean isBackPressured() {
         return (turns != null && (turns.isLent() || turns.isFarBehind())) || splits.isUnderWay();
+    }
+
+    /** Returns whether a query may be queued. If the loop's memory for queries is used up, only a replica that can answer gets more. */
+    public boolean takesQueries() {
+        return !memory.queries.isExhausted() || (isAtHand() && !isPaused() && queries.isReady());
     }
 
     void requireNotLent() {

@@ -1,14 +1,18 @@
 package io.balsa.apply;
 
+import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.CallScratch;
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateMemory;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The memory that the {@link ApplyAgent}s of one loop share. An agent borrows from the pools only while a query or a reply waits.
+ * Stuck groups can exhaust a pool. Each other group then still gets what one request needs.
  *
  * <p>Threading: the pools are thread-safe. The scratch belongs to the loop.
  */
@@ -21,9 +25,14 @@ public final class ApplyMemory {
     final boolean hasGroups;
     final BufferPool replies;
     final BufferPool lateAnswers;
-    private final BufferPool queries;
+    final BufferPool effects = new BufferPool(2L * CallEffects.MOST_POOLED_BYTES);
+    final BufferPool queries;
+    /** The memory that all {@link WaitingAnswers} hold. */
+    final AtomicLong waitingAnswerBytes = new AtomicLong();
+
     private final CallScratch scratch;
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
+    private LongPredicate isOpen = connectionId -> true;
 
     /**
      * Creates the scratch and empty pools.
@@ -43,6 +52,16 @@ public final class ApplyMemory {
         lateAnswers = new BufferPool(
                 GROUPS_PER_POOL * LateAnswers.MOST_BYTES,
                 length -> new UnsafeBuffer(StateMemory.collected(length, BitUtil.CACHE_LINE_LENGTH)));
+    }
+
+    /** Sets the thread-safe test for {@link #isOpen}. Called before the loop runs. */
+    public void useChannels(final LongPredicate isChannelOpen) {
+        isOpen = isChannelOpen;
+    }
+
+    /** Returns false if a channel is closed, so that nothing needs to be kept for it. */
+    public boolean isOpen(final long connectionId) {
+        return !hasGroups || isOpen.test(connectionId);
     }
 
     /** Creates a queue for the queries of one group. */

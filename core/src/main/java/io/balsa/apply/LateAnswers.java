@@ -8,7 +8,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -21,28 +21,35 @@ import org.jspecify.annotations.Nullable;
  * The answers that other threads write, see {@link ResponseWriter#later}. Each started answer has a buffer from a pool. So these threads
  * never wait for the egress ring. If no buffer is free, only the answer waits, and later queries pass it.
  *
+ * <p>If other groups have exhausted the pool, a group still starts one answer at a time. That answer takes its buffer only when it runs.
+ *
  * <p>Threading: the duty cycle calls {@link #isPending}, {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
  * owner of the {@link ApplyAgent} calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
     private static final int MOST_ANSWERS = 256;
     static final int MOST_BYTES = 16 << 20;
+    /** One of many groups keeps only this many objects for reuse. */
+    private static final int KEPT_ANSWERS = 8;
 
     private final MachineCalls calls;
     private final int maxResponseLength;
     private final Runnable wakeCycle;
     private final BufferPool pool;
     private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(MOST_ANSWERS);
-    private final Queue<Answer> free = new OneToOneConcurrentArrayQueue<>(MOST_ANSWERS);
-    private final WaitingAnswers waiting = new WaitingAnswers();
+    private final Queue<Answer> free;
+    private final WaitingAnswers waiting;
+    private final int mostUnsent;
+    /** The answers that were started, but not sent yet. */
+    private final AtomicInteger unsentCount = new AtomicInteger();
+
     private final AtomicLong startedCount = new AtomicLong();
     private final AtomicLong finishedCount = new AtomicLong();
     private long finishedCountAtTick;
     private final AtomicLong silentTicks = new AtomicLong();
-    private int uncreatedCount;
+
     private volatile boolean isClosed;
-    /** The answer that an executor has rejected. Only the duty cycle may add to {@link #free}. */
-    private @Nullable Answer rejected;
+
     /** The answer that waits for room in the egress ring. */
     private @Nullable Answer unsent;
 
@@ -51,11 +58,13 @@ final class LateAnswers implements AutoCloseable {
         maxResponseLength = memory.maxResponseLength;
         pool = memory.lateAnswers;
         this.wakeCycle = wakeCycle;
-        uncreatedCount = Math.min(MOST_ANSWERS, MOST_BYTES / maxResponseLength);
+        free = new OneToOneConcurrentArrayQueue<>(memory.hasGroups ? KEPT_ANSWERS : MOST_ANSWERS);
+        waiting = new WaitingAnswers(memory.waitingAnswerBytes);
+        mostUnsent = Math.min(MOST_ANSWERS, MOST_BYTES / maxResponseLength);
     }
 
     boolean hasRoom() {
-        return waiting.hasRoom();
+        return waiting.hasRoom() || (waiting.isEmpty() && hasBuffer());
     }
 
     /** Gives an answer to its executor, or lets it wait. There must be {@linkplain #hasRoom room}. */
@@ -84,32 +93,26 @@ final class LateAnswers implements AutoCloseable {
     }
 
     private boolean hasBuffer() {
-        return (rejected != null || uncreatedCount > 0 || !free.isEmpty()) && !pool.isExhausted();
+        final int count = unsentCount.get();
+        return count == 0 || (count < mostUnsent && !pool.isExhausted());
     }
 
     private void start(final Deferral deferral) {
-        Answer answer = rejected != null ? rejected : free.poll();
-        rejected = null;
-        if (answer == null) {
-            answer = new Answer();
-            uncreatedCount--;
-        }
+        final Answer reused = free.poll();
+        final Answer answer = reused != null ? reused : new Answer();
         answer.connectionId = deferral.connectionId();
         answer.correlationId = deferral.correlationId();
         answer.appliedIndex = deferral.appliedIndex();
-        answer.memory = pool.take(maxResponseLength);
+        answer.memory = pool.isExhausted() ? BufferPool.NONE : pool.take(maxResponseLength);
+        unsentCount.incrementAndGet();
         answer.writer.set(deferral.writer());
         try {
             deferral.executor().execute(answer);
         } catch (final Throwable e) {
+            // Never reuse this answer: an executor that could not start a thread may still have it in its queue.
             if (answer.writer.getAndSet(null) != null) {
                 pool.release(answer.memory);
-            }
-            if (e instanceof RejectedExecutionException) {
-                rejected = answer;
-            } else {
-                // Never reuse this answer: an executor that could not start a thread may still have it in its queue.
-                uncreatedCount++;
+                unsentCount.decrementAndGet();
             }
             throw e;
         }
@@ -143,7 +146,10 @@ final class LateAnswers implements AutoCloseable {
             }
             unsent = null;
             pool.release(answer.memory);
-            free.add(answer);
+            answer.memory = BufferPool.NONE;
+            answer.response.bytes().wrap(BufferPool.NONE);
+            free.offer(answer);
+            unsentCount.decrementAndGet();
             count++;
         }
         return count;
@@ -158,6 +164,7 @@ final class LateAnswers implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
+        waiting.clear();
         for (Answer answer = unsent != null ? unsent : written.poll(); answer != null; answer = written.poll()) {
             pool.release(answer.memory);
         }
@@ -180,13 +187,12 @@ final class LateAnswers implements AutoCloseable {
             if (task == null) {
                 return;
             }
-            response.bytes().wrap(memory);
-            response.open(maxResponseLength);
-            try {
-                task.accept(response);
-                status = response.status();
-            } catch (final Throwable e) {
-                thrown = e;
+            if (tryGetMemory()) {
+                write(task);
+            } else {
+                // This status makes the client ask again.
+                response.open(0);
+                status = ResponseStatus.NOT_LEADER;
             }
             response.seal();
             finishedCount.incrementAndGet();
@@ -195,6 +201,26 @@ final class LateAnswers implements AutoCloseable {
                 close();
             }
             wakeCycle.run();
+        }
+
+        private boolean tryGetMemory() {
+            try {
+                memory = memory.capacity() > 0 ? memory : pool.take(maxResponseLength);
+                return true;
+            } catch (final OutOfMemoryError e) {
+                return false;
+            }
+        }
+
+        private void write(final Consumer<ResponseWriter> task) {
+            response.bytes().wrap(memory);
+            response.open(maxResponseLength);
+            try {
+                task.accept(response);
+                status = response.status();
+            } catch (final Throwable e) {
+                thrown = e;
+            }
         }
 
         private boolean trySend(final EgressRing egress) {

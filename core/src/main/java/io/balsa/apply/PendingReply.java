@@ -112,9 +112,9 @@ final class PendingReply {
         return end == 0;
     }
 
-    /** Returns whether another entry or query may run. */
+    /** Returns whether another entry or query may run. Stuck groups may hold the whole pool, but a reply that can leave needs none of it. */
     boolean hasRoom() {
-        return isStaging ? end < MOST_STAGED_BYTES : isSent() && !pool.isExhausted();
+        return isStaging ? end < MOST_STAGED_BYTES : isSent() && (!pool.isExhausted() || egress.isHalfEmpty());
     }
 
     /** Keeps all replies until {@link #endStaging}. */

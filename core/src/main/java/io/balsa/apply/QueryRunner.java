@@ -75,6 +75,21 @@ final class QueryRunner {
         }
     }
 
+    /** Discards the oldest queries if their channels are closed. Threading: as {@link #trim}. */
+    void dropAbandoned() {
+        dropAbandoned(reads);
+        if (proven != null) {
+            dropAbandoned(proven);
+        }
+        trim();
+    }
+
+    private void dropAbandoned(final ReadQueue queue) {
+        while (queue.next(Long.MAX_VALUE) && !memory.isOpen(queue.connectionId())) {
+            queue.remove();
+        }
+    }
+
     /** Discards all queries and answers, and returns their memory. */
     void close() {
         CloseHelper.closeAll(reads::clear, proven == null ? null : proven::clear, late);
@@ -99,7 +114,7 @@ final class QueryRunner {
                         && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
     }
 
-    private boolean isReady() {
+    boolean isReady() {
         final LateAnswers answers = late;
         return reply.hasRoom() && events.isReady() && (answers == null || answers.hasRoom());
     }
@@ -148,7 +163,7 @@ final class QueryRunner {
                 refuse();
             } else if (queue.isEventRequest()) {
                 askForEvents();
-            } else {
+            } else if (memory.isOpen(queue.connectionId())) {
                 execute(
                         appliedIndex,
                         queue.connectionId(),

@@ -35,7 +35,7 @@ public final class ReadQueue {
             "the state of this node may be older than the query allows: the node either cannot reach the"
                     + " leader, or is loading a snapshot; ask another node, or allow an older state";
 
-    /** A queue gets a ring of this length even if other groups have exhausted the pool. */
+    /** A queue gets a ring of this length, or room for one query, even if other groups have exhausted the pool. */
     private static final int GUARANTEED_BYTES = 1024;
 
     private final @Nullable BufferPool pool;
@@ -363,7 +363,8 @@ public final class ReadQueue {
     private boolean tryGrow(final int recordLength) {
         final UnsafeBuffer old = ring;
         final int length = Math.max(recordLength, 2 * old.capacity());
-        if (pool == null || old.capacity() >= capacity || (length > GUARANTEED_BYTES && pool.isExhausted())) {
+        final boolean isGuaranteed = length <= GUARANTEED_BYTES || head.getAcquire() == tail.getPlain();
+        if (pool == null || old.capacity() >= capacity || (!isGuaranteed && pool.isExhausted())) {
             return false;
         }
         final UnsafeBuffer larger = pool.take(length);

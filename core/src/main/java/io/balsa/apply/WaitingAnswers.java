@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
  * The {@linkplain LateAnswers late answers} that have no buffer yet. The connections take turns, so no client waits for the whole queue of
- * another.
+ * another. An answer also runs if its client has left, because only that releases its view of the state.
  *
  * <p>Threading: the owner of the {@link ApplyAgent}.
  */
@@ -18,6 +19,10 @@ final class WaitingAnswers {
     private static final int MOST_ANSWERS = 16_384;
     /** Limit for the queries of the waiting answers, because the state machine keeps a copy of each. */
     private static final int MOST_QUERY_BYTES = 16 << 20;
+    /** Limit for all groups of a loop together. */
+    private static final int MOST_LOOP_BYTES = 2 * MOST_QUERY_BYTES;
+    /** What an answer holds besides its query, roughly. */
+    private static final int ANSWER_BYTES = 256;
 
     /** A call of {@link ResponseWriter#later}, with its query. */
     record Deferral(
@@ -31,20 +36,32 @@ final class WaitingAnswers {
     /** The queues by connection, in the order of their turns. No queue is empty. */
     private final Map<Long, Queue<Deferral>> queues = new LinkedHashMap<>();
 
+    private final AtomicLong loopBytes;
     private int count;
     private int queryBytes;
+
+    WaitingAnswers(final AtomicLong loopBytes) {
+        this.loopBytes = loopBytes;
+    }
+
+    void clear() {
+        while (!isEmpty()) {
+            remove();
+        }
+    }
 
     boolean isEmpty() {
         return count == 0;
     }
 
     boolean hasRoom() {
-        return count < MOST_ANSWERS && queryBytes < MOST_QUERY_BYTES;
+        return count < MOST_ANSWERS && queryBytes < MOST_QUERY_BYTES && loopBytes.get() < MOST_LOOP_BYTES;
     }
 
     void add(final Deferral deferral) {
         queues.computeIfAbsent(deferral.connectionId, id -> new ArrayDeque<>()).add(deferral);
         count++;
+        loopBytes.addAndGet(ANSWER_BYTES + deferral.queryLength);
         queryBytes += deferral.queryLength;
     }
 
@@ -56,6 +73,7 @@ final class WaitingAnswers {
             queues.put(deferral.connectionId, queue);
         }
         count--;
+        loopBytes.addAndGet(-ANSWER_BYTES - deferral.queryLength);
         queryBytes -= deferral.queryLength;
         return deferral;
     }

@@ -101,6 +101,15 @@ public final class EgressRing {
     }
 
     /**
+     * Returns whether at least half of the ring is free.
+     *
+     * @hidden only the host uses it
+     */
+    public boolean isHalfEmpty() {
+        return ring.size() <= ring.capacity() / 2;
+    }
+
+    /**
      * Adds the result of a command.
      *
      * @param status code of a {@link ResponseStatus}

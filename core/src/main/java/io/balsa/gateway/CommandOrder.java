@@ -1,6 +1,7 @@
 package io.balsa.gateway;
 
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */
 public final class CommandOrder {
+    private static final int LEAST_SWEEP_COUNT = 8;
+
+    private final LongPredicate isOpen;
     private @Nullable Stream[] streams = new Stream[16];
+    private int streamCount;
+    private int nextSweepCount = LEAST_SWEEP_COUNT;
+    private long highestForgottenId;
+
+    /** @param isOpen returns false for a closed connection, whose state may then be forgotten */
+    public CommandOrder(final LongPredicate isOpen) {
+        this.isOpen = isOpen;
+    }
 
     /**
      * Returns whether a command can be appended without breaking the order.
@@ -71,13 +83,33 @@ public final class CommandOrder {
         }
         Stream stream = streams[slot];
         if (stream == null) {
+            if (streamCount >= nextSweepCount) {
+                forgetClosed();
+            }
+            streamCount++;
             stream = new Stream();
             streams[slot] = stream;
         }
         if (stream.connectionId != connectionId || stream.sessionId != sessionId) {
             stream.begin(connectionId, sessionId);
+            if (connectionId <= highestForgottenId && !isOpen.test(connectionId)) {
+                // The forgotten state may have had a gap.
+                stream.last = Long.MAX_VALUE;
+            }
         }
         return stream;
+    }
+
+    private void forgetClosed() {
+        for (int slot = 0; slot < streams.length; slot++) {
+            final Stream stream = streams[slot];
+            if (stream != null && !isOpen.test(stream.connectionId)) {
+                highestForgottenId = Math.max(highestForgottenId, stream.connectionId);
+                streams[slot] = null;
+                streamCount--;
+            }
+        }
+        nextSweepCount = Math.max(LEAST_SWEEP_COUNT, 2 * streamCount);
     }
 
     /** The commands that one connection sent for one session. */

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.apply.call.CallEffects;
+import io.balsa.apply.call.MachineCalls;
 import io.balsa.client.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
@@ -155,6 +157,89 @@ class SharedApplyTest {
         assertThat(taken * 512).isBetween(7 << 14, (9 << 14) + 100 * 1024);
     }
 
+    @Test
+    void shouldTakeOneLongQueryAtATimeWhenThePoolIsExhausted() {
+        memory.queries.take(1 << 20);
+        final ReadQueue queue = memory.newReadQueue(1 << 14, 4000);
+
+        assertThat(offer(queue, 1, "x".repeat(4000))).isTrue();
+        assertThat(offer(queue, 1, "x".repeat(4000))).isFalse();
+        final Group group = new Group(false);
+        assertThat(group.agent.takesQueries()).isTrue();
+        group.agent.awaitRestore();
+        assertThat(group.agent.takesQueries()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldApplyWhenStuckGroupsHoldAllMemoryForReplies(final boolean usesThreads) {
+        memory.replies.take(32 << 20);
+        final Group group = new Group(usesThreads);
+        final String answer = group.commit("healthy");
+
+        group.step();
+        pool.threads().get(0).doWork();
+
+        assertThat(new EgressLog().take(egress)).containsExactly(answer);
+    }
+
+    @Test
+    void shouldDropTheQueriesOfClosedChannels() {
+        memory.useChannels(connectionId -> false);
+        final Group running = new Group(false);
+        final Group paused = new Group(false);
+        for (final Group group : List.of(running, paused)) {
+            offer(group.reads, 1, "abandoned");
+            group.reads.onReady(1, 0);
+        }
+
+        running.step();
+        paused.agent.tick();
+
+        assertThat(running.agent.queryCount()).isZero();
+        assertThat(List.of(running, paused)).noneMatch(group -> group.reads.next(0));
+    }
+
+    @Test
+    void shouldLimitTheLateAnswersOfAllGroupsAndStillStartOneOfEach() {
+        final int queryBytes = 1 << 20;
+        final ApplyMemory large = new ApplyMemory(4, 8 << 20, 1 << 14, true);
+        final MachineCalls calls = new MachineCalls(new Group(false), large.scratch());
+        final List<LateAnswers> groups = new ArrayList<>();
+        final List<Runnable> started = new ArrayList<>();
+        int taken = 0;
+        while (groups.size() < 50) {
+            final LateAnswers late = new LateAnswers(calls, large, () -> {});
+            groups.add(late);
+            started.clear();
+            for (; late.hasRoom(); taken++) {
+                late.add(
+                        new WaitingAnswers.Deferral(1, 1, 0, queryBytes, started::add, response -> response.length(8)));
+            }
+            assertThat(started).isNotEmpty();
+        }
+
+        // 8 groups fill the pool with two answers each, and 32 answers wait.
+        assertThat(taken).isEqualTo(50 + 8 + 32);
+        started.get(0).run();
+        assertThat(groups.get(49).send(egress)).isOne();
+        assertThat(groups.get(49).hasRoom()).isTrue();
+        groups.forEach(LateAnswers::close);
+        assertThat(large.waitingAnswerBytes).hasValue(0);
+    }
+
+    @Test
+    void shouldReturnTheBufferForEffectsAfterEachBatch() {
+        final CallEffects effects = new CallEffects(0);
+        effects.borrowFrom(memory.effects);
+        effects.addChild(new byte[100_000]);
+
+        effects.startRecording();
+
+        assertThat(effects.bytes().capacity()).isLessThan(1000);
+        assertThat(memory.effects.keeps(100_000)).isTrue();
+    }
+
     private static boolean offer(final ReadQueue queue, final long readId, final String query) {
         return queue.offer(readId, 1, 1, new UnsafeBuffer(query.getBytes(UTF_8)), 0, query.length());
     }
@@ -173,12 +258,13 @@ class SharedApplyTest {
     private final class Group implements StateMachine {
         private final TestLog log = new TestLog();
         private final long session = log.open(0, 8, 8, 0);
+        private final ReadQueue reads = memory.newReadQueue(1024, 100);
         private final ApplyAgent agent = new ApplyAgent(
                 log.cursor(),
                 this,
                 new SessionTable(0),
                 TestLog.NO_MEMBERSHIPS,
-                memory.newReadQueue(1024, 100),
+                reads,
                 egress,
                 TestLog.GATEWAY_ID,
                 memory);

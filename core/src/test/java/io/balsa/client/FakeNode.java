@@ -42,7 +42,7 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     private final IngressRing ingress = new IngressRing(RING_BYTES);
     private final EgressRing egress = new EgressRing(RING_BYTES);
     private final ClientGateway gateway;
-    private final CommandOrder order = new CommandOrder();
+    private final CommandOrder order = new CommandOrder(connectionId -> true);
     private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
     private final SessionOpenEntryDecoder sessionOpen = new SessionOpenEntryDecoder();
     private final SessionCloseEntryDecoder sessionClose = new SessionCloseEntryDecoder();

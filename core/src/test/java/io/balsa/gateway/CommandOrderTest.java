@@ -10,7 +10,19 @@ class CommandOrderTest {
     private static final long SESSION = 7;
     private static final long TERM = 3;
 
-    private final CommandOrder order = new CommandOrder();
+    private final CommandOrder order = new CommandOrder(connectionId -> true);
+
+    @Test
+    void shouldTakeNoCommandOfAClosedConnectionThatItHasForgotten() {
+        final CommandOrder forgetful = new CommandOrder(connectionId -> connectionId != 2);
+        for (long connectionId = 1; connectionId < 20; connectionId++) {
+            forgetful.onRefused(connectionId, 7, 1);
+        }
+
+        assertThat(forgetful.mayFollow(1, 7, 0, 1)).isFalse();
+        assertThat(forgetful.mayFollow(1, 7, 1, 1)).isTrue();
+        assertThat(forgetful.mayFollow(2, 7, 1, 1)).isFalse();
+    }
 
     @Test
     void shouldAcceptCommandsInOrder() {

@@ -3,9 +3,9 @@ package io.balsa.apply.call;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.Timers;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -23,20 +23,25 @@ import org.jspecify.annotations.Nullable;
  *   CHILD                    length (4)   the group that the last call has created by a split
  * </pre>
  *
- * <p>Threading: the apply thread. Allocates only when the buffer grows.
+ * <p>Threading: the apply thread. A long batch borrows its buffer.
  */
 public final class CallEffects {
+    /** A larger buffer is left to the garbage collector after its use. */
+    public static final int MOST_POOLED_BYTES = 8 << 20;
+
     private static final byte TIMER = 1;
     private static final byte EVENT = 2;
     private static final byte END = 3;
     private static final byte CHILD = 4;
 
     private static final int FIRST_CAPACITY = 256;
-    /** A larger buffer is released after its use. */
-    private static final int MOST_KEPT_CAPACITY = 8 << 20;
+    private static final int LEAST_BORROWED_BYTES = 16 << 10;
 
     private final int startOffset;
-    private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[FIRST_CAPACITY]);
+    private final byte[] own = new byte[FIRST_CAPACITY];
+    private final UnsafeBuffer bytes = new UnsafeBuffer(own);
+    private UnsafeBuffer borrowed = BufferPool.NONE;
+    private @Nullable BufferPool pool;
     private @Nullable Timers timers;
     private @Nullable Events events;
     private int position;
@@ -61,6 +66,11 @@ public final class CallEffects {
         events = newEvents;
     }
 
+    /** Sets the pool for long batches. Its buffers must be on the heap. */
+    public void borrowFrom(final BufferPool shared) {
+        pool = shared;
+    }
+
     /** Returns the buffer that holds the effects. */
     public UnsafeBuffer bytes() {
         return bytes;
@@ -73,9 +83,8 @@ public final class CallEffects {
 
     /** Forgets the effects, and records those of the next calls. */
     public void startRecording() {
-        if (isReplaying || bytes.capacity() > MOST_KEPT_CAPACITY) {
-            bytes.wrap(new byte[FIRST_CAPACITY]);
-        }
+        giveBack();
+        bytes.wrap(own);
         isReplaying = false;
         position = startOffset;
     }
@@ -136,10 +145,28 @@ public final class CallEffects {
             throw new OutOfMemoryError("the events and responses of one batch exceed 2 GiB");
         }
         if (end > bytes.capacity()) {
-            bytes.wrap(Arrays.copyOf(bytes.byteArray(), Math.max(end, 2 * bytes.capacity())));
+            grow(Math.max(end, 2 * bytes.capacity()));
         }
         position = end;
         return end - length;
+    }
+
+    private void grow(final int length) {
+        final UnsafeBuffer pooled = pool != null && length <= MOST_POOLED_BYTES
+                ? pool.take(Math.max(LEAST_BORROWED_BYTES, length))
+                : BufferPool.NONE;
+        final byte[] larger = pooled.capacity() > 0 ? pooled.byteArray() : new byte[length];
+        bytes.getBytes(0, larger, 0, position);
+        bytes.wrap(larger);
+        giveBack();
+        borrowed = pooled;
+    }
+
+    private void giveBack() {
+        if (pool != null) {
+            pool.release(borrowed);
+            borrowed = BufferPool.NONE;
+        }
     }
 
     /** Repeats the effects of the next call, and returns its status. */

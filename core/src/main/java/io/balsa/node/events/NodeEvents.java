@@ -366,6 +366,14 @@ public final class NodeEvents {
                 config.members());
     }
 
+    public static void administratorsUnset(final int nodeId) {
+        log(
+                System.Logger.Level.WARNING,
+                "host {0} uses TLS, but admin.users is not set: any client may change the members of a group and copy its state,"
+                        + " unless the state machine refuses; set admin.users to the names of the administrators",
+                nodeId);
+    }
+
     public static void replicaFailed(final int nodeId, final Throwable error) {
         final StringWriter trace = new StringWriter();
         error.printStackTrace(new PrintWriter(trace));

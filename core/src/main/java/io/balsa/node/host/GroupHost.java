@@ -15,6 +15,7 @@ import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.tls.TlsMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -65,6 +66,9 @@ public final class GroupHost {
             groups = resources.add(new Groups(host, loops, tasks, machines, view));
             final List<Runnable> lastSteps = groups.recover();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
+            if (config.tls().mode() != TlsMode.OFF && config.adminUsers().isEmpty()) {
+                NodeEvents.administratorsUnset(config.nodeId());
+            }
             openPorts();
             lastSteps.forEach(Runnable::run);
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));

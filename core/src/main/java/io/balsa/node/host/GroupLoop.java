@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread that starts the host, then the loop. Any thread may add tasks, and read the counts.
  */
 final class GroupLoop implements Chores, Executor {
+    /** The heap that a replica without user state takes, and that a tombstone takes. */
+    private static final long GROUP_BYTES = 15 << 10;
+
+    private static final long TOMBSTONE_BYTES = 160;
+
     /** A stopped replica whose state machine another thread may still use. */
     private record Closing(ReplicaParts parts, CompletableFuture<Void> done) {
         boolean tryFinish() {
@@ -101,9 +106,24 @@ final class GroupLoop implements Chores, Executor {
     void connectClients(final Executor portThread, final Runnable whenClosed) {
         final ClientPort port = host.clientPort();
         onClose = whenClosed;
+        loop.services().applyMemory().useChannels(port::isOpen);
         queues = new RequestQueues(host.config(), loop, port, portThread);
         host.watch(loop.services().applyMemory().scratch().running(), isFirst ? port::tellBusy : connectionId -> {});
         host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
+    }
+
+    /** @throws IllegalStateException if the groups and tombstones of all loops take three quarters of the heap */
+    static void checkMemory(final List<GroupLoop> loops, final int groupId) {
+        final long groups =
+                loops.stream().mapToLong(each -> each.log.groupCount()).sum();
+        final long tombstones =
+                loops.stream().mapToLong(each -> each.log.tombstoneCount()).sum();
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        if (groups * GROUP_BYTES + tombstones * TOMBSTONE_BYTES >= heapBytes / 4 * 3) {
+            throw new IllegalStateException("the heap is too small for another group: groupId=" + groupId + ", groups="
+                    + groups + ", tombstones=" + tombstones + ", heapBytes=" + heapBytes
+                    + "; raise -Xmx, or move groups to another host");
+        }
     }
 
     /**

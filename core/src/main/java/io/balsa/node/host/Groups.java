@@ -254,6 +254,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     private void checkRoom(final GroupLoop loop, final int groupId) {
+        GroupLoop.checkMemory(loops, groupId);
         if (!loop.log().canCreate()) {
             throw new IllegalStateException("the disk is too full for a new group: groupId=" + groupId + ", data.dir="
                     + host.config().dataDirectory() + "; make room, and try again");

@@ -67,7 +67,7 @@ public final class ClientRequests implements IngressHandler {
     private final EgressRing egress;
     private final ApplyAgent apply;
     private final LeaderClock clock;
-    private final CommandOrder order = new CommandOrder();
+    private final CommandOrder order;
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     /** The error text for rejected reads if this node is a witness or is closing; otherwise null. */
@@ -106,6 +106,7 @@ public final class ClientRequests implements IngressHandler {
         this.egress = egress;
         this.apply = apply;
         this.clock = clock;
+        order = new CommandOrder(apply.memory()::isOpen);
     }
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
@@ -279,7 +280,8 @@ public final class ClientRequests implements IngressHandler {
         }
         // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
         // The unused id does no harm.
-        return reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
+        return apply.takesQueries()
+                && reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
     }
 
     @Override
@@ -297,14 +299,15 @@ public final class ClientRequests implements IngressHandler {
             return false;
         }
         if (proof.covers(maxAgeNs)) {
-            return apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
+            return apply.takesQueries() && apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
         if (maxAgeNs < 0) {
             return onQuery(connectionId, correlationId, buffer, offset, length);
         }
         final boolean canBeProven = proof.canAsk() && !apply.isAwaitingRestore();
         return canBeProven
-                ? reads.offerLocal(raft.requestRead(), connectionId, correlationId, buffer, offset, length)
+                ? apply.takesQueries()
+                        && reads.offerLocal(raft.requestRead(), connectionId, correlationId, buffer, offset, length)
                 : egress.offerReply(
                         connectionId, correlationId, ResponseStatus.TOO_OLD.code(), TOO_OLD, 0, TOO_OLD.capacity());
     }
