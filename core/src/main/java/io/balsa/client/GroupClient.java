@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.RequestPool;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -35,6 +36,8 @@ public final class GroupClient implements AutoCloseable {
 
     /** Guarded by itself. */
     private final Int2ObjectHashMap<BalsaClient> clients = new Int2ObjectHashMap<>();
+    /** The conditions of the clients that only {@link #groupWhile} has returned. Guarded by {@link #clients}. */
+    private final Int2ObjectHashMap<IntPredicate> conditions = new Int2ObjectHashMap<>();
 
     /** Creates a client without a thread. The caller must call {@link GroupPumps#step} itself. */
     GroupClient(
@@ -98,14 +101,41 @@ public final class GroupClient implements AutoCloseable {
      */
     public BalsaClient group(final int groupId) {
         synchronized (clients) {
+            conditions.remove(groupId);
             final BalsaClient known = clients.get(groupId);
             return known == null || known.isClosed() ? add(ClientConfig.checkedGroupId(groupId)) : known;
         }
     }
 
+    /**
+     * Like {@link #group}, for a caller that does not keep the result. Once the group is not needed, an unused client is closed.
+     *
+     * @hidden only the host uses it
+     */
+    public BalsaClient groupWhile(final int groupId, final IntPredicate isNeeded) {
+        synchronized (clients) {
+            final boolean isKept = clients.containsKey(groupId) && !conditions.containsKey(groupId);
+            final BalsaClient client = group(groupId);
+            if (!isKept && isNeeded.test(groupId)) {
+                conditions.put(groupId, isNeeded);
+            }
+            return client;
+        }
+    }
+
+    private void closeIfUnneeded(final int groupId, final RequestPump pump) {
+        synchronized (clients) {
+            final IntPredicate isNeeded = conditions.get(groupId);
+            if (isNeeded != null && !isNeeded.test(groupId)) {
+                conditions.remove(groupId);
+                pump.close();
+            }
+        }
+    }
+
     private BalsaClient add(final int groupId) {
         final ClientConfig settings = new ClientConfig(config, groupId, events.apply(groupId));
-        final RequestPump pump = pumps.add(settings);
+        final RequestPump pump = pumps.add(settings, idle -> closeIfUnneeded(groupId, idle));
         final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread);
         clients.put(groupId, client);
         final CompletableFuture<Void> unused = pump.ended().thenRun(() -> {

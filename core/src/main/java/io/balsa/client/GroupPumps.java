@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.concurrent.NanoClock;
@@ -52,9 +53,13 @@ final class GroupPumps implements Runnable {
         scanNs = clock.nanoTime();
     }
 
-    /** Adds the pump of a group. After {@link #close}, the pump fails all requests. */
-    RequestPump add(final ClientConfig config) {
-        final Seat seat = new Seat(config);
+    /**
+     * Adds the pump of a group. After {@link #close}, the pump fails all requests.
+     *
+     * @param onUnused is called when the pump has been idle for a while, and has no connection
+     */
+    RequestPump add(final ClientConfig config, final Consumer<RequestPump> onUnused) {
+        final Seat seat = new Seat(config, onUnused);
         synchronized (seats) {
             if (closed) {
                 seat.finish();
@@ -177,11 +182,13 @@ final class GroupPumps implements Runnable {
     private final class Seat implements Runnable {
         private final AtomicBoolean isReady = new AtomicBoolean();
         private final RequestPump pump;
+        private final Consumer<RequestPump> onUnused;
         private @Nullable Seat next;
         private boolean isTimed;
         private long dueNs;
 
-        Seat(final ClientConfig config) {
+        Seat(final ClientConfig config, final Consumer<RequestPump> onUnused) {
+            this.onUnused = onUnused;
             pump = new RequestPump(
                     config,
                     false,
@@ -229,6 +236,9 @@ final class GroupPumps implements Runnable {
             isTimed = false;
             if (!pump.isClosed() && pump.isIdle()) {
                 pump.trim();
+                if (!pump.isConnected()) {
+                    onUnused.accept(pump);
+                }
             } else {
                 run();
             }

@@ -275,6 +275,24 @@ public final class IngressRing {
         return reader.handOver(handler, type, buffer, offset, length);
     }
 
+    /**
+     * Returns the connection of a record from {@link #route}.
+     *
+     * @hidden only the host uses it
+     */
+    public static long connectionOf(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * Returns whether a record from {@link #route} closes a session.
+     *
+     * @hidden only the host uses it
+     */
+    public static boolean closesSession(final int type) {
+        return type == SESSION_CLOSE;
+    }
+
     private int read(final @Nullable IngressHandler handler, final @Nullable IngressRouter router, final int limit) {
         if (Rings.isEmpty(ring)) {
             return 0;

@@ -146,6 +146,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         return ended;
     }
 
+    boolean isConnected() {
+        return client.isConnected();
+    }
+
     boolean isClosed() {
         return closed || end != null;
     }

@@ -37,6 +37,11 @@ public interface SessionGuard {
         LATER
     }
 
+    /** Returns false if the guard allows everything. Any thread may call this and {@link #ownerFor}. */
+    default boolean hasOwners() {
+        return true;
+    }
+
     /** Returns the owner to record in the log when this user opens a session. Returns null if the session gets no owner. */
     @Nullable
     String ownerFor(String user);

@@ -33,10 +33,11 @@ final class ChannelDispatcher {
     private final RefusalLog refusalLog;
     private final RequestDispatcher requests;
     private final HostRequests host;
-    private final ParkedFrames parked = new ParkedFrames(this::retry);
+    private final ParkedFrames parked;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ClientHelloDecoder hello = new ClientHelloDecoder();
     private final ChannelSwitchDecoder channelSwitch = new ChannelSwitchDecoder();
+    private long nowNs;
 
     ChannelDispatcher(
             final GatewayConfig config,
@@ -47,6 +48,7 @@ final class ChannelDispatcher {
             final RefusalLog refusalLog,
             final HostRequests host) {
         this.host = host;
+        parked = new ParkedFrames(this::retry, writer::shed);
         this.config = config;
         this.groups = groups;
         this.connections = connections;
@@ -57,9 +59,10 @@ final class ChannelDispatcher {
     }
 
     /** Starts a duty cycle. Returns the amount of work. */
-    int beginCycle() {
+    int beginCycle(final long currentNs) {
+        nowNs = currentNs;
         requests.beginCycle();
-        return parked.retry() + host.beginCycle();
+        return parked.retry(nowNs) + host.beginCycle();
     }
 
     /** Handles a complete, undamaged frame of at least {@link ClientFrame#MIN_LENGTH} bytes. */
@@ -76,8 +79,11 @@ final class ChannelDispatcher {
         if (connection.state() == GatewayConnection.State.VISITING && templateId != StatusRequestDecoder.TEMPLATE_ID) {
             return refuseBeyondLimit(connection);
         }
-        if (root.hasGroup() || templateId == PingDecoder.TEMPLATE_ID) {
+        if ((root.hasGroup() && !host.hasGroups()) || templateId == PingDecoder.TEMPLATE_ID) {
             return requests.onFrame(root, buffer, offset, length);
+        }
+        if (root.hasGroup()) {
+            return onRequest(root, buffer, offset, length);
         }
         if (templateId == ChannelSwitchDecoder.TEMPLATE_ID) {
             return onSwitch(connection, buffer, offset);
@@ -112,19 +118,30 @@ final class ChannelDispatcher {
 
     private Verdict onRequest(
             final GatewayChannel channel, final DirectBuffer buffer, final int offset, final int length) {
-        final Verdict verdict =
-                channel.parked != null ? Verdict.LATER : requests.onFrame(channel, buffer, offset, length);
-        if (verdict != Verdict.LATER) {
-            return verdict;
+        channel.usedNs = nowNs;
+        final Verdict verdict = channel.parked != null ? Verdict.LATER : dispatch(channel, buffer, offset, length);
+        // Only the ring of this thread is sure to have room again in the next cycle.
+        if (verdict == Verdict.LATER
+                || (verdict == Verdict.BLOCKED
+                        && channel.hasGroup()
+                        && channel.group().isOnOtherLoop())) {
+            parked.add(channel, buffer, offset, length);
+            return Verdict.TAKEN;
         }
-        if (!parked.offer(channel, buffer, offset, length)) {
-            writer.shed(channel);
+        return verdict;
+    }
+
+    private Verdict dispatch(
+            final GatewayChannel channel, final DirectBuffer buffer, final int offset, final int length) {
+        final Verdict verdict = requests.onFrame(channel, buffer, offset, length);
+        if (verdict == Verdict.TAKEN) {
+            channel.endQuestion();
         }
-        return Verdict.TAKEN;
+        return verdict;
     }
 
     private boolean retry(final GatewayChannel channel, final DirectBuffer buffer, final int offset, final int length) {
-        final Verdict verdict = requests.onFrame(channel, buffer, offset, length);
+        final Verdict verdict = dispatch(channel, buffer, offset, length);
         if (verdict == Verdict.BAD) {
             counters.onBadFrame();
             connections.close(channel.connection());
@@ -164,6 +181,14 @@ final class ChannelDispatcher {
 
     private Verdict open(final GatewayChannel channel, final int version, final int groupId) {
         final GatewayConnection connection = channel.connection();
+        channel.usedNs = nowNs;
+        final GatewayChannel idle = connections.findChannelToClose(connection, nowNs);
+        if (idle != null) {
+            writer.end(idle);
+            if (!connection.takesReplies()) {
+                return Verdict.TAKEN;
+            }
+        }
         if (connections.hasTooManyChannels(connection)) {
             return refuse(
                     channel,

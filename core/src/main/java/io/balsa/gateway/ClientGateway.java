@@ -87,7 +87,7 @@ public final class ClientGateway implements ClientPort {
         this.config = config;
         egressRings.add(egress);
         addresses = new ClientAddresses(config);
-        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true)));
+        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true, null)));
         memory = new ConnectionBuffers(config.connectionBufferBytes(), config.bufferMemoryBytes());
         connections = new ConnectionTable(config.maxConnections(), memory, counters);
         writer = new ReplyWriter(config, addresses, connections, counters);
@@ -182,7 +182,7 @@ public final class ClientGateway implements ClientPort {
     @Override
     public int doWork(final long nowNs) {
         tellTime(nowNs);
-        int workCount = dispatcher.beginCycle();
+        int workCount = dispatcher.beginCycle(nowNs);
         workCount += reader.retryBlocked();
         workCount += drainEgress();
         workCount += writer.flushAll();

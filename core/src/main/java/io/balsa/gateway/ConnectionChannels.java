@@ -1,5 +1,7 @@
 package io.balsa.gateway;
 
+import java.util.ArrayList;
+import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ final class ConnectionChannels {
     private final GatewayChannel root;
     private final Long2ObjectHashMap<GatewayChannel> byNumber = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<GatewayChannel> byId = new Long2ObjectHashMap<>();
+    private final ArrayList<GatewayChannel> all = new ArrayList<>();
+    private int hand;
     private long readNumber = GatewayChannel.ROOT;
     private long writeNumber = GatewayChannel.ROOT;
     private boolean hasEnded;
@@ -27,6 +31,12 @@ final class ConnectionChannels {
     /** Returns the number of channels besides the root. */
     int size() {
         return byId.size();
+    }
+
+    /** Returns each of the channels besides the root in turn. There must be one. */
+    GatewayChannel next() {
+        hand = (hand + 1) % all.size();
+        return all.get(hand);
     }
 
     void readFrom(final long number) {
@@ -62,12 +72,20 @@ final class ConnectionChannels {
     synchronized void add(final GatewayChannel channel) {
         byNumber.put(channel.number(), channel);
         byId.put(channel.id(), channel);
+        channel.indexInConnection = all.size();
+        all.add(channel);
     }
 
     /** Returns false if the channel was already removed. */
     synchronized boolean remove(final GatewayChannel channel) {
         channel.leaveGroup();
-        return byId.remove(channel.id()) != null && byNumber.remove(channel.number()) != null;
+        if (byId.remove(channel.id()) == null) {
+            return false;
+        }
+        byNumber.remove(channel.number());
+        all.get(all.size() - 1).indexInConnection = channel.indexInConnection;
+        ArrayListUtil.fastUnorderedRemove(all, channel.indexInConnection);
+        return true;
     }
 
     /** Called when the connection takes no more requests. */
@@ -79,6 +97,8 @@ final class ConnectionChannels {
         hasEnded = true;
         root.leaveGroup();
         byId.values().forEach(GatewayChannel::leaveGroup);
+        all.clear();
+        all.trimToSize();
         byId.clear();
         byId.compact();
         byNumber.clear();

@@ -3,6 +3,7 @@ package io.balsa.gateway;
 import io.balsa.client.GatewayCounters;
 import io.balsa.link.Link;
 import io.balsa.tls.CertificateUser;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,12 @@ final class ConnectionTable {
     /** Most channels of one connection, so that one client cannot take all. */
     static final int MAX_CONNECTION_CHANNELS = MAX_CHANNELS / 8;
 
+    /** At a limit, a channel without requests for this long makes room for a new one. Its client keeps its session. */
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The search for an idle channel ends after this many channels. */
+    private static final int MOST_LOOKS = 64;
+
     private static final int SLOT_BITS = 16;
     private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
     private static final int SPARE_SLOTS = 16;
@@ -45,6 +52,7 @@ final class ConnectionTable {
     private int freeCount;
     private long lastNumber;
     private int channelCount;
+    private int searchedSlot;
 
     ConnectionTable(final int maxConnections, final ConnectionBuffers memory, final GatewayCounters counters) {
         this.maxConnections = maxConnections;
@@ -119,6 +127,29 @@ final class ConnectionTable {
 
     boolean hasTooManyChannels(final GatewayConnection connection) {
         return channelCount > MAX_CHANNELS || connection.channels().size() > MAX_CONNECTION_CHANNELS;
+    }
+
+    /** Returns an idle channel if the connection {@link #hasTooManyChannels}; otherwise, or if none is found, null. */
+    @Nullable
+    GatewayChannel findChannelToClose(final GatewayConnection connection, final long nowNs) {
+        for (int look = 0; look < MOST_LOOKS && hasTooManyChannels(connection); look++) {
+            final ConnectionChannels own = connection.channels();
+            final GatewayChannel channel = (own.size() > MAX_CONNECTION_CHANNELS ? own : searchedChannels()).next();
+            if (nowNs - channel.usedNs >= IDLE_NS) {
+                return channel;
+            }
+            searchedSlot = (searchedSlot + 1) % slots.length;
+        }
+        return null;
+    }
+
+    private ConnectionChannels searchedChannels() {
+        GatewayConnection connection = at(searchedSlot);
+        while (connection == null || connection.channels().size() == 0) {
+            searchedSlot = (searchedSlot + 1) % slots.length;
+            connection = at(searchedSlot);
+        }
+        return connection.channels();
     }
 
     /** Ends a channel. A root channel ends with its connection. */

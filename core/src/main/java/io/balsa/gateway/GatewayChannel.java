@@ -1,7 +1,10 @@
 package io.balsa.gateway;
 
+import io.balsa.client.ServedGroup;
 import io.balsa.link.ReceiveBuffer;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +32,22 @@ final class GatewayChannel {
     long leadershipVersion;
     long sessionId = NO_SESSION;
 
-    // ParkedFrames sets this field.
+    /** The session that the client has opened on this channel, if a check of its owner would have to ask another loop. */
+    long openedSessionId = NO_SESSION;
+
+    /** Time of the last request. */
+    long usedNs;
+
+    int indexInConnection;
+
+    // ParkedFrames sets these two fields.
+    long parkedNs;
+
     @Nullable
     ReceiveBuffer parked;
+
+    /** The question that the first waiting request has asked. */
+    private @Nullable CompletableFuture<?> asked;
 
     /** @param number what the client calls the channel */
     GatewayChannel(final GatewayConnection connection, final long number, final long id) {
@@ -65,7 +81,28 @@ final class GatewayChannel {
         return Objects.requireNonNull(group);
     }
 
+    /** Asks the group's loop a question for the current request, unless that is done. Returns null until the answer is there. */
+    <T> @Nullable T ask(final Class<T> type, final Supplier<@Nullable T> question) {
+        final ServedGroup.Loop loop = group().served().loop();
+        if (loop == null) {
+            return question.get();
+        }
+        if (asked == null) {
+            asked = loop.ask(question);
+        }
+        return asked.isDone() ? type.cast(asked.join()) : null;
+    }
+
+    /** Called when the current request has left. */
+    void endQuestion() {
+        if (asked != null) {
+            asked.cancel(false);
+            asked = null;
+        }
+    }
+
     void leaveGroup() {
+        endQuestion();
         if (group != null) {
             group.remove(this);
         }

@@ -37,8 +37,14 @@ final class GatewayGroup {
         return served.ingress();
     }
 
+    boolean isOnOtherLoop() {
+        final ServedGroup.Loop loop = served.loop();
+        return loop != null && !loop.runsPort();
+    }
+
     void guardSessions(final SessionGuard guard) {
-        served = new ServedGroup(served.groupId(), served.ingress(), served.status(), guard, served.isMember());
+        served = new ServedGroup(
+                served.groupId(), served.ingress(), served.status(), guard, served.isMember(), served.loop());
     }
 
     void onLeaderChanged(final int newLeaderId, final boolean isSelf) {

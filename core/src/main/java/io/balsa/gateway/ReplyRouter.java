@@ -68,6 +68,8 @@ final class ReplyRouter implements EgressHandler {
             final int window) {
         final GatewayChannel channel = openerGatewayId == gatewayId ? connections.find(connectionId) : null;
         if (channel != null) {
+            channel.openedSessionId =
+                    channel.hasGroup() && channel.group().isOnOtherLoop() ? sessionId : GatewayChannel.NO_SESSION;
             writer.sessionOpened(channel, correlationId, sessionId, window);
         }
     }

@@ -19,8 +19,10 @@ import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Encodes the messages of the gateway. It collects the messages of each connection, and writes them with one call at the next flush.
@@ -201,13 +203,31 @@ final class ReplyWriter {
     void status(final GatewayChannel channel, final long correlationId, final StatusSource source) {
         final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
-            statusReply
-                    .wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
-                    .correlationId(correlationId)
-                    .clusterId(config.clusterId())
-                    .nodeId(config.nodeId());
-            source.fill(statusReply);
-            commit(channel.connection(), statusReply.limit() - at);
+            statusReply.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header);
+            commit(channel.connection(), fill(statusReply, correlationId, source) - at);
+        }
+    }
+
+    /** Returns the message of {@link #status}, for {@link #encoded}. Any thread may call this. */
+    byte[] encodeStatus(final long correlationId, final StatusSource source) {
+        final byte[] bytes = new byte[ClientFrame.MAX_CONTROL_LENGTH];
+        final StatusReplyEncoder encoder =
+                new StatusReplyEncoder().wrapAndApplyHeader(new UnsafeBuffer(bytes), 0, new MessageHeaderEncoder());
+        return Arrays.copyOf(bytes, fill(encoder, correlationId, source));
+    }
+
+    private int fill(final StatusReplyEncoder encoder, final long correlationId, final StatusSource source) {
+        source.fill(encoder.correlationId(correlationId)
+                .clusterId(config.clusterId())
+                .nodeId(config.nodeId()));
+        return encoder.limit();
+    }
+
+    void encoded(final GatewayChannel channel, final byte[] message) {
+        final int at = claim(channel, WireFrame.HEADER_LENGTH + message.length);
+        if (at != SendBuffer.FULL) {
+            bufferOf(channel).putBytes(at + WireFrame.HEADER_LENGTH, message);
+            commit(channel.connection(), WireFrame.HEADER_LENGTH + message.length);
         }
     }
 

@@ -2,7 +2,9 @@ package io.balsa.gateway;
 
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.SessionGuard;
 import io.balsa.client.SessionGuard.Decision;
+import io.balsa.client.StatusSource;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.SessionOpenPayload;
@@ -38,7 +40,7 @@ final class RequestDispatcher {
         TAKEN,
         /** There is no room at the moment: pass the same message again later. */
         BLOCKED,
-        /** The group cannot check the session yet: pass the same message again later. */
+        /** The group has not checked the session, or told its status, yet: pass the same message again later. */
         LATER,
         /** The message is invalid: close the connection. */
         BAD
@@ -229,19 +231,29 @@ final class RequestDispatcher {
     }
 
     private Decision mayUse(final GatewayChannel channel, final long sessionId) {
-        if (channel.sessionId == sessionId) {
+        if (channel.sessionId == sessionId || channel.openedSessionId == sessionId) {
             return Decision.YES;
         }
-        final Decision decision = channel.group()
-                .served()
-                .guard()
-                .mayUse(sessionId, channel.connection().user());
+        final Decision decision = askGuard(channel, sessionId);
         if (decision == Decision.NO) {
             refusalLog.onRefused("the session does not belong to this client: sessionId=" + sessionId + ", user="
                     + channel.connection().user() + ", nodeId=" + config.nodeId()
                     + "; the client must open a new session");
         }
         return decision;
+    }
+
+    private static Decision askGuard(final GatewayChannel channel, final long sessionId) {
+        final SessionGuard guard = channel.group().served().guard();
+        final String user = channel.connection().user();
+        if (!guard.hasOwners()) {
+            return Decision.YES;
+        }
+        final Decision decision = channel.ask(Decision.class, () -> {
+            final Decision now = guard.mayUse(sessionId, user);
+            return now == Decision.LATER ? null : now;
+        });
+        return decision == null ? Decision.LATER : decision;
     }
 
     private Verdict onQuery(
@@ -282,9 +294,11 @@ final class RequestDispatcher {
         if (!channel.group().leads(channel)) {
             return notLeader(channel, correlationId);
         }
-        final String owner =
-                channel.group().served().guard().ownerFor(channel.connection().user());
-        if (owner != null && !channel.group().served().guard().canOpenOwned()) {
+        final SessionGuard guard = channel.group().served().guard();
+        final String owner = guard.ownerFor(channel.connection().user());
+        if (owner != null
+                && guard.hasOwners()
+                && channel.ask(Decision.class, () -> guard.canOpenOwned() ? Decision.YES : null) == null) {
             return Verdict.LATER;
         }
         sessionOpenEntry
@@ -333,10 +347,20 @@ final class RequestDispatcher {
         if (statusRepliesLeft == 0) {
             return Verdict.BLOCKED;
         }
-        statusRepliesLeft--;
+
         statusRequest.wrap(buffer, offset, StatusRequestDecoder.BLOCK_LENGTH, StatusRequestDecoder.SCHEMA_VERSION);
-        writer.status(
-                channel, statusRequest.correlationId(), channel.group().served().status());
+        final long correlationId = statusRequest.correlationId();
+        final StatusSource source = channel.group().served().status();
+        if (channel.group().isOnOtherLoop()) {
+            final byte[] reply = channel.ask(byte[].class, () -> writer.encodeStatus(correlationId, source));
+            if (reply == null) {
+                return Verdict.LATER;
+            }
+            writer.encoded(channel, reply);
+        } else {
+            writer.status(channel, correlationId, source);
+        }
+        statusRepliesLeft--;
         if (channel.connection().state() == GatewayConnection.State.VISITING) {
             writer.end(channel);
         }

@@ -106,7 +106,9 @@ final class RequestReader implements GatewayConnection.Events {
     /** Returns the number of frames handled. */
     private int takeFrames(final GatewayConnection connection, final ReceiveBuffer received) {
         final int taken = dispatchFrames(connection, received);
-        if (connection.state() == GatewayConnection.State.VISITING && received.isEmpty()) {
+        if (connection.state() == GatewayConnection.State.VISITING
+                && received.isEmpty()
+                && connection.channels().root().parked == null) {
             // A client that connected after the connection limit was reached may only ask for the status. This client
             // sent a hello without a status request, so reject the connection.
             dispatcher.refuseBeyondLimit(connection);

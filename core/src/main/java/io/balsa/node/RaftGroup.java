@@ -52,17 +52,17 @@ public final class RaftGroup {
 
     /** See {@link RaftNode#submit}. */
     public CompletableFuture<byte[]> submit(final byte[] command) {
-        return client().commandAsync(command);
+        return host.borrowClient(id).commandAsync(command);
     }
 
     /** See {@link RaftNode#query(byte[])}. */
     public CompletableFuture<byte[]> query(final byte[] query) {
-        return client().queryAsync(query);
+        return host.borrowClient(id).queryAsync(query);
     }
 
     /** See {@link RaftNode#query(byte[], ReadMode)}. */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-        return client().queryAsync(query, mode);
+        return host.borrowClient(id).queryAsync(query, mode);
     }
 
     /**

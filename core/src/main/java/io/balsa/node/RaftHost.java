@@ -191,6 +191,11 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
         return ownClient.get().group(groupId);
     }
 
+    /** Like {@link #clientOf}, for one request. Such a client is released after the removal of its group. */
+    BalsaClient borrowClient(final int groupId) {
+        return ownClient.get().groupWhile(groupId, id -> find(id) != null);
+    }
+
     @Nullable
     HostedGroup find(final int groupId) {
         return parts.groups().find(groupId);

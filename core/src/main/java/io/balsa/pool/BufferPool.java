@@ -50,6 +50,11 @@ public final class BufferPool {
         return lentBytes.getAcquire() >= limitBytes;
     }
 
+    /** Returns the total length of the lent buffers. */
+    public long lentBytes() {
+        return lentBytes.getAcquire();
+    }
+
     /** Returns whether {@link #take} would allocate nothing. */
     public synchronized boolean keeps(final int leastBytes) {
         return !keptOf(lengthFor(leastBytes)).isEmpty();

@@ -187,7 +187,8 @@ final class FakeHosts implements AutoCloseable {
                         ingress.forGroup(group.id),
                         reply -> {},
                         group,
-                        host -> group.members.contains(host)));
+                        host -> group.members.contains(host),
+                        null));
             }
             replies.get(group.id).leaderChanged(group.leaderId, group.leaderId == id);
         }

@@ -8,8 +8,10 @@ import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -59,6 +61,24 @@ class GroupClientTest {
         hosts.await(commands(7, 1, 10));
 
         assertThat(group.lastSequence).isOne();
+    }
+
+    @Test
+    void shouldCloseTheClientOfARemovedGroupUnlessACallerMayKeepIt() {
+        final Set<Integer> needed = new HashSet<>(Set.of(1, 2, 3));
+        final List<BalsaClient> clients = new ArrayList<>();
+        hosts.client.group(2);
+        for (int id = 1; id <= 3; id++) {
+            hosts.place(id, 1, 1);
+            clients.add(hosts.client.groupWhile(id, needed::contains));
+            hosts.await(clients.get(id - 1).commandAsync(new byte[1]));
+            hosts.place(id, 0);
+        }
+
+        needed.removeAll(Set.of(1, 2));
+        hosts.runFor(Duration.ofSeconds(6));
+
+        assertThat(clients).extracting(BalsaClient::isClosed).containsExactly(true, false, false);
     }
 
     @Test

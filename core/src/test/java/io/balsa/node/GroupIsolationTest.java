@@ -6,7 +6,11 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.BalsaClient;
+import io.balsa.client.GatewayCounters;
+import io.balsa.client.GroupClient;
 import io.balsa.statemachine.ApplyException;
+import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -42,17 +46,21 @@ class GroupIsolationTest extends CountingHosts {
         assertThat(countOf(hosts.host(1).group(GOOD).query(ADD))).isEqualTo(count + 1);
     }
 
-    /** Runs a check while the bad group is inside a command. */
-    private void whileBlocked(final Runnable check) {
+    private void block(final BalsaClient client, final int groupId, final CompletableFuture<Void> released) {
         final CompletableFuture<Void> entered = new CompletableFuture<>();
-        final CompletableFuture<Void> released = new CompletableFuture<>();
-        machine(1, BAD).beforeApply = () -> {
+        machine(1, groupId).beforeApply = () -> {
             entered.complete(null);
             released.join();
         };
+        final CompletableFuture<byte[]> unused = client.commandAsync(ADD);
+        await(entered);
+    }
+
+    /** Runs a check while the bad group is inside a command. */
+    private void whileBlocked(final Runnable check) {
+        final CompletableFuture<Void> released = new CompletableFuture<>();
         try {
-            final CompletableFuture<byte[]> unused = hosts.host(1).group(BAD).submit(ADD);
-            await(entered);
+            block(hosts.host(1).group(BAD).client(), BAD, released);
             check.run();
         } finally {
             released.complete(null);
@@ -76,6 +84,69 @@ class GroupIsolationTest extends CountingHosts {
         });
 
         assertThat(flood.finish() + 3).isEqualTo(add(1, BAD));
+    }
+
+    @Test
+    void shouldServeTheFirstLoopWhileAnotherIsBlocked() {
+        startAlone(
+                config -> withShortQueues(config).set(NodeSetting.HOST_LOOPS, 3).set(NodeSetting.APPLY_THREAD, 0));
+        final BalsaClient bad = hosts.host(1).group(BAD).client();
+        final GatewayCounters counters = hosts.host(1).host().clientPort().counters();
+        final GroupLoad flood = new GroupLoad(4000);
+        final List<CompletableFuture<?>> status = new ArrayList<>();
+
+        whileBlocked(() -> {
+            status.add(Background.run(() ->
+                    assertThat(bad.status(hosts.clientAddresses()).leaderId()).isOne()));
+            Spin.until(() -> counters.connections() > 1);
+            flood.offer(bad, 300);
+            Spin.until(() -> counters.backPressure() > 0);
+            assertGoodGroupWorks();
+        });
+
+        await(status.get(0));
+        assertThat(flood.finish() + 3).isEqualTo(add(1, BAD));
+    }
+
+    @Thorough
+    @Test
+    void shouldTakeLongRequestsWhileManyGroupsAreStuckAndDropThoseOfAClientThatLeft() {
+        final int stuckCount = 30;
+        start(1, config -> withShortQueues(config)
+                .set(NodeSetting.APPLY_THREAD, 1)
+                .set(NodeSetting.HOST_APPLY_THREADS, stuckCount + 1)
+                .set(NodeSetting.ELECTION_TICKS, 10));
+        hosts.create(IntStream.rangeClosed(0, stuckCount), 1);
+        final RaftGroup good = hosts.host(1).group(0);
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        try {
+            try (GroupClient client = GroupClient.open(hosts.clientAddresses())) {
+                for (int id = 1; id <= stuckCount; id++) {
+                    block(client.group(id), id, released);
+                    for (int i = 0; i < 14; i++) {
+                        final CompletableFuture<byte[]> unused =
+                                client.group(id).queryAsync(new byte[4000]);
+                    }
+                    new GroupLoad(4000).offer(client.group(id), 14);
+                }
+                Spin.until(() -> hosts.metric(1, "balsa_channels_shed_total") > 0);
+
+                assertThat(countOf(good.submit(new byte[4096]))).isOne();
+                assertThat(countOf(good.query(new byte[4096]))).isOne();
+            }
+            final long leftTick = good.parts().schedule().ticks();
+            Spin.until(() -> add(1, 0) > 0 && good.parts().schedule().ticks() > leftTick + 50);
+        } finally {
+            released.complete(null);
+        }
+
+        assertThat(addToAll(1).subList(1, stuckCount + 1)).containsOnly(2L);
+    }
+
+    private static NodeConfig.Builder withShortQueues(final NodeConfig.Builder config) {
+        return config.set(NodeSetting.MAX_COMMAND_BYTES, 4096)
+                .set(NodeSetting.INGRESS_RING_BYTES, 64 << 10)
+                .set(NodeSetting.READ_QUEUE_BYTES, 64 << 10);
     }
 
     @Test

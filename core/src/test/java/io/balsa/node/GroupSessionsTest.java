@@ -7,15 +7,20 @@ import io.balsa.client.EventHandler;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.ReadMode;
+import io.balsa.kv.tools.TestAuthority;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -62,6 +67,54 @@ class GroupSessionsTest {
                 assertThat(client.group(2).query(large, mode)).isEqualTo(large);
             }
         }
+    }
+
+    @Test
+    @Thorough
+    void shouldCheckTheOwnersOfSessionsOnBusyLoops(@TempDir final Path directory) {
+        final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
+        final TlsConfig own = authority.node(TlsMode.REQUIRED, 45, 1);
+        try (TestHosts hosts =
+                        new TestHosts(directory, 1, (hostId, groupId) -> new UserEcho(), settings -> settings.tls(own)
+                                .set(NodeSetting.HOST_LOOPS, 2)
+                                .set(NodeSetting.APPLY_THREAD, 1));
+                GroupClient client = GroupClient.open(ClientConfig.builder()
+                        .members(hosts.clientAddresses())
+                        .tls(authority.issue(TlsMode.REQUIRED, "anna"))
+                        .build())) {
+            hosts.create(IntStream.of(0, 1), 1);
+            final Set<String> sessions = new TreeSet<>();
+            for (int round = 0; round < 2; round++) {
+                for (int id = 0; id < 2; id++) {
+                    new GroupLoad(8).offer(hosts.host(1).group(id).client(), 500);
+                    sessions.add(id + new String(client.group(id).command(new byte[1]), StandardCharsets.UTF_8));
+                }
+                hosts.stop(1);
+                hosts.start(1);
+            }
+
+            assertThat(sessions).hasSize(2).allMatch(text -> text.contains("anna"));
+        }
+    }
+
+    private static final class UserEcho implements StateMachine {
+        @Override
+        public int usersSince() {
+            return 0;
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            response.length(response.buffer()
+                    .putStringWithoutLengthUtf8(0, command.user() + " in session " + command.sessionId()));
+        }
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void close() {}
     }
 
     private final class Receiver implements EventHandler {

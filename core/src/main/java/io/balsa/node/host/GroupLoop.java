@@ -23,8 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,15 +45,13 @@ final class GroupLoop implements Chores, Executor {
         }
     }
 
-    /** See {@link GroupFront}. It is fair, because a busy loop would otherwise take it back at once. */
-    private final Lock lock = new ReentrantLock(true);
-
     private final List<Closing> closing = new ArrayList<>();
     private final Host host;
     private final Loop loop;
     private final SharedLog log;
     private final PeerRouter router;
     private final TaskQueue tasks;
+    private final PortQuestions questions;
     private final boolean isFirst;
     private @Nullable PeerRelay relay;
     private @Nullable RequestQueues queues;
@@ -70,8 +66,9 @@ final class GroupLoop implements Chores, Executor {
         isFirst = number == 0;
         final Runnable wakeInvoker =
                 config.threadingMode() == ThreadingMode.INVOKER ? host.arrivals()::wakeUp : () -> {};
-        final Doorbell bell = new Doorbell(isFirst ? host.arrivals() : new ParkedArrivals(lock, wakeInvoker));
+        final Doorbell bell = new Doorbell(isFirst ? host.arrivals() : new ParkedArrivals(wakeInvoker));
         tasks = new TaskQueue(bell::ring);
+        questions = new PortQuestions(isFirst, bell::ring);
         log = host.closing(HostFiles.openLoop(host.environment(), config, directory, number, bell::onSynced));
         loop = host.addLoop(bell, log);
         final LongSupplier freeBytes = host.environment().disk().freeBytes(config.dataDirectory());
@@ -156,9 +153,14 @@ final class GroupLoop implements Chores, Executor {
         final ClientPort port = host.clientPort();
         final GroupFront front = new GroupFront(
                 replica,
-                () -> new StatusReplies(replica.parts(), loop.services(), group.status(), log.sync(), port::counters),
-                lock);
-        port.addGroup(new ServedGroup(group.id, loop.ingress().forGroup(group.id), front, front, front::isMember));
+                () -> new StatusReplies(replica.parts(), loop.services(), group.status(), log.sync(), port::counters));
+        port.addGroup(new ServedGroup(
+                group.id,
+                loop.ingress().forGroup(group.id),
+                front,
+                replica.sessionOwners(),
+                front::isMember,
+                questions));
         // The port has ignored what the replica reported before.
         replies.repeatLeader();
     }
@@ -193,9 +195,7 @@ final class GroupLoop implements Chores, Executor {
 
     @Override
     public void enter() {
-        if (!isFirst) {
-            lock.lock();
-        }
+
         events().attach();
     }
 
@@ -203,7 +203,7 @@ final class GroupLoop implements Chores, Executor {
     public int doWork() {
         loop.bell().clear();
         wakeLoopsWithRequests();
-        return tasks.doWork() + (relay == null ? 0 : relay.doWork());
+        return tasks.doWork() + questions.doWork() + (relay == null ? 0 : relay.doWork());
     }
 
     private void wakeLoopsWithRequests() {
@@ -232,12 +232,9 @@ final class GroupLoop implements Chores, Executor {
     @Override
     public void leave(final int workCount) {
         events().detach();
-        if (!isFirst) {
-            lock.unlock();
-            if (workCount > 0) {
-                // The egress ring may have new answers.
-                host.loops().get(0).bell().ring();
-            }
+        if (!isFirst && workCount > 0) {
+            // The egress ring may have new answers.
+            host.loops().get(0).bell().ring();
         }
     }
 

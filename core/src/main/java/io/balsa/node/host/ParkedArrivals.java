@@ -1,22 +1,17 @@
 package io.balsa.node.host;
 
 import io.balsa.node.Arrivals;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a loop without sockets wait. Other threads put all its inputs into queues, and then wake it. */
 final class ParkedArrivals implements Arrivals {
-    private final Lock lock;
+
     private final Runnable wakeInvoker;
     private volatile @Nullable Thread waiting;
 
-    /**
-     * @param lock held by the loop, which releases it while it waits
-     * @param wakeInvoker wakes the thread that runs a host without threads
-     */
-    ParkedArrivals(final Lock lock, final Runnable wakeInvoker) {
-        this.lock = lock;
+    /** @param wakeInvoker wakes the thread that runs a host without threads */
+    ParkedArrivals(final Runnable wakeInvoker) {
         this.wakeInvoker = wakeInvoker;
     }
 
@@ -37,9 +32,7 @@ final class ParkedArrivals implements Arrivals {
 
     @Override
     public int await(final long timeoutNs) {
-        lock.unlock();
         LockSupport.parkNanos(this, timeoutNs);
-        lock.lock();
         waiting = null;
         return 0;
     }

@@ -78,6 +78,12 @@ final class RecordQueue {
         }
     }
 
+    /** Moves the first record to the end of another queue. */
+    void moveFirstTo(final RecordQueue other) {
+        other.add(firstType(), buffer, firstOffset(), firstLength());
+        removeFirst();
+    }
+
     void clear() {
         pool.release(buffer);
         buffer = BufferPool.NONE;

@@ -8,7 +8,10 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.pool.BufferPool;
+import java.util.Comparator;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If a queue is full, the request's channel is <em>shed</em>: it ends like a broken connection, and the client sends its requests again.
  * All later requests of that channel are discarded too, so that no command overtakes another.
  *
+ * <p>If all queues together are too long, those that have held the most memory for the longest time are shed. So stuck groups never cause
+ * the refusal of a request to another group.
+ *
  * <p>Threading: the loop.
  */
 final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler> {
@@ -32,8 +38,8 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private static final int SHARE_BYTES = 64 << 10;
     /** All queues together may take this many times the limit of one. */
     private static final long QUEUES_PER_POOL = 16;
-    /** A queue may have this length even if other groups have used up the pool. */
-    private static final int GRANTED_BYTES = 2 << 10;
+    /** Each group raises the limit of all queues by this much, so that all can have a short request waiting. */
+    private static final long BYTES_PER_GROUP = 512;
 
     private final LongHashSet shedIds = new LongHashSet();
     private final AtomicLong shedCount = new AtomicLong();
@@ -44,6 +50,8 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final BufferPool pool;
     private final int limitBytes;
     private final int batch;
+    private final int sweepTicks;
+    private final RecordQueue kept;
     private @Nullable Slot current;
 
     RequestQueues(final NodeConfig config, final Loop loop, final ClientPort port, final Executor portThread) {
@@ -55,15 +63,61 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         limitBytes = Math.min(config.getInt(NodeSetting.INGRESS_RING_BYTES), Integer.MAX_VALUE / 4);
         batch = config.getInt(NodeSetting.INGRESS_BATCH);
         pool = new BufferPool(QUEUES_PER_POOL * limitBytes);
+        kept = new RecordQueue(pool);
+        sweepTicks = config.getInt(NodeSetting.ELECTION_TICKS);
     }
 
     /** Empties the ring, so that no request stays behind those of a group that floods. Returns the number of requests. */
     int takeIn() {
+        final long mostBytes = QUEUES_PER_POOL * limitBytes + BYTES_PER_GROUP * replicas.size();
+        if (pool.lentBytes() > mostBytes) {
+            shedQueues(mostBytes / 4 * 3);
+        }
+        final int count = ingress.route(this, Integer.MAX_VALUE);
         if (!shedIds.isEmpty()) {
             // In this order: a channel can add records until the port has closed it.
             shedIds.removeIfLong(id -> !port.isOpen(id) && ingress.isEmpty());
         }
-        return ingress.route(this, Integer.MAX_VALUE);
+        return count;
+    }
+
+    private void shedQueues(final long keptBytes) {
+        final Queue<Slot> worstFirst = new PriorityQueue<>(Comparator.comparingLong(
+                slot -> slot.requests(pool).buffer().capacity() * (slot.waitingSinceTick - slot.ticks() - 1)));
+        replicas.forEach(replica -> {
+            final Slot slot = replicas.slot(replica.parts().groupId());
+            if (slot != null && slot.hasRequests()) {
+                worstFirst.add(slot);
+            }
+        });
+        while (pool.lentBytes() > keptBytes && !worstFirst.isEmpty()) {
+            for (final RecordQueue queue = worstFirst.remove().requests(pool); !queue.isEmpty(); queue.removeFirst()) {
+                shed(IngressRing.connectionOf(queue.buffer(), queue.firstOffset()));
+            }
+        }
+    }
+
+    private void shed(final long connectionId) {
+        if (shedIds.add(connectionId)) {
+            shedCount.incrementAndGet();
+            portThread.execute(() -> port.shed(connectionId));
+        }
+    }
+
+    /** Drops the requests of closed channels. The closing of a session stays, because no client waits for that answer. */
+    private void sweep(final RecordQueue queue) {
+        while (!queue.isEmpty()) {
+            final long connectionId = IngressRing.connectionOf(queue.buffer(), queue.firstOffset());
+            if (port.isOpen(connectionId) || IngressRing.closesSession(queue.firstType())) {
+                queue.moveFirstTo(kept);
+            } else {
+                shedIds.add(connectionId);
+                queue.removeFirst();
+            }
+        }
+        while (!kept.isEmpty()) {
+            kept.moveFirstTo(queue);
+        }
     }
 
     @Override
@@ -78,13 +132,15 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
             return true;
         }
         final Slot slot = replicas.slot(groupId);
-        if (slot != null && slot.requests(pool).bytes() + length <= (pool.isExhausted() ? GRANTED_BYTES : limitBytes)) {
+        if (slot != null && slot.requests(pool).bytes() + length <= limitBytes) {
+            if (!slot.hasRequests()) {
+                slot.waitingSinceTick = slot.ticks();
+                slot.sweptTick = slot.ticks();
+            }
             slot.requests(pool).add(type, buffer, offset, length);
             slot.markRoutine();
         } else {
-            shedIds.add(connectionId);
-            shedCount.incrementAndGet();
-            portThread.execute(() -> port.shed(connectionId));
+            shed(connectionId);
         }
         return true;
     }
@@ -126,6 +182,10 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         if (raft.lastIndex() > lastIndex) {
             slot.unsyncedFromIndex = slot.unsyncedBytes == 0 ? lastIndex + 1 : slot.unsyncedFromIndex;
             slot.unsyncedBytes += waitingBytes - queue.bytes();
+        }
+        if (count == 0 && slot.ticks() - slot.sweptTick >= sweepTicks) {
+            slot.sweptTick = slot.ticks();
+            sweep(queue);
         }
         return count;
     }

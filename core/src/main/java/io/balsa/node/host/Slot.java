@@ -25,6 +25,8 @@ final class Slot implements Schedule {
     // Fields of RequestQueues
     long unsyncedFromIndex;
     int unsyncedBytes;
+    long waitingSinceTick;
+    long sweptTick;
 
     // Fields of ReadyList
     @Nullable

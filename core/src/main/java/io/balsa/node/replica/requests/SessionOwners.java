@@ -63,6 +63,11 @@ public final class SessionOwners implements SessionGuard {
     }
 
     @Override
+    public boolean hasOwners() {
+        return users.areKnown();
+    }
+
+    @Override
     public Decision mayUse(final long sessionId, final String user) {
         if (!users.areKnown()) {
             return Decision.YES;
