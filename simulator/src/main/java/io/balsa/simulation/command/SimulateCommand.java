@@ -89,7 +89,7 @@ public final class SimulateCommand {
         }
         NODE_EVENTS.setLevel(Level.OFF);
         if (command.processSeconds > 0) {
-            return command.runProcesses();
+            return Math.max(command.runProcesses(false), command.runProcesses(true));
         }
         if (!command.hostCounts.isEmpty()) {
             return command.countCosts();
@@ -266,14 +266,15 @@ public final class SimulateCommand {
         }
     }
 
-    private int runProcesses() throws IOException {
-        final Path folder = Files.createDirectories(pages).toRealPath().resolve("processes");
+    private int runProcesses(final boolean hasGroups) throws IOException {
+        final Path folder =
+                Files.createDirectories(pages).toRealPath().resolve(hasGroups ? "host-processes" : "processes");
         IoUtil.delete(folder.toFile(), true);
         Files.createDirectories(folder);
         try {
-            final long answered = new ProcessRun(firstSeed, nodes > 0 ? nodes : LEAST_PROCESSES, folder)
+            final String counts = new ProcessRun(firstSeed, nodes > 0 ? nodes : LEAST_PROCESSES, hasGroups, folder)
                     .run(Duration.ofSeconds(processSeconds));
-            out.println("done: seconds=" + processSeconds + " answered=" + answered + " history="
+            out.println("done: seconds=" + processSeconds + " " + counts + " history="
                     + folder.resolve(ProcessRun.HISTORY));
             return 0;
         } catch (final SimViolation violation) {

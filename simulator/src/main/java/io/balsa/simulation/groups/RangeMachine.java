@@ -3,8 +3,7 @@ package io.balsa.simulation.groups;
 import static io.balsa.simulation.SimViolation.require;
 
 import io.balsa.apply.JournaledMachine;
-import io.balsa.disk.SimDisk;
-import io.balsa.simulation.cluster.SimMachine;
+import io.balsa.disk.Disk;
 import io.balsa.simulation.service.RegisterMachine;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
@@ -12,6 +11,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -29,11 +29,24 @@ import org.jspecify.annotations.Nullable;
  * The registers of one group. A write also starts the timer of its register, which often expires while the group rests. A split hands half
  * of the registers and their timers to a new group. Each response has the id of the register's group, and then the value.
  */
-final class RangeMachine implements TimedStateMachine, SessionStateMachine {
+public final class RangeMachine implements TimedStateMachine, SessionStateMachine {
+    /** Observes the commands. */
+    @FunctionalInterface
+    public interface Listener {
+        /** A command was applied. The id is that of its operation, or 0 if it has set no register. */
+        void onApplied(long index, long writeId, long hash);
+
+        /** A command is about to be applied. */
+        default void beforeCommand() {}
+
+        /** The command at this index has split the group. */
+        default void onSplit(final int childId, final long index) {}
+    }
+
     static final String TIMERS = "each timer expires once, in the group of its register";
-    static final int FIRST_GROUPS = 6;
-    static final int REGISTERS_PER_GROUP = 8;
-    static final int REGISTERS = FIRST_GROUPS * REGISTERS_PER_GROUP;
+    public static final int FIRST_GROUPS = 6;
+    public static final int REGISTERS_PER_GROUP = 8;
+    public static final int REGISTERS = FIRST_GROUPS * REGISTERS_PER_GROUP;
 
     private static final int LONGEST_TIMER_MS = 2_000;
 
@@ -49,24 +62,22 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
     private static final int HASH = 3 * REGISTERS;
 
     private final int groupId;
-    private final SimMachine machine;
-    private final GroupTable groups;
-    private final SimDisk disk;
+    private final Disk disk;
+    private final Listener listener;
     private final long[] state = new long[HASH + 1];
     private @Nullable Timers timers;
 
-    RangeMachine(final int groupId, final SimMachine machine, final GroupTable groups) {
+    public RangeMachine(final int groupId, final Disk disk, final Listener listener) {
         this.groupId = groupId;
-        this.machine = machine;
-        this.groups = groups;
-        disk = machine.disk();
+        this.disk = disk;
+        this.listener = listener;
         for (int register = 0; register < REGISTERS; register++) {
             state[OWNERS + register] = register / REGISTERS_PER_GROUP;
         }
     }
 
     /** Returns a command that sets a register to the id of its operation. As a query, it reads the register. */
-    static byte[] request(final int register, final long operationId, final int paddingBytes) {
+    public static byte[] request(final int register, final long operationId, final int paddingBytes) {
         return ByteBuffer.allocate(REQUEST_LENGTH + paddingBytes)
                 .order(ByteOrder.nativeOrder())
                 .putLong(register)
@@ -75,7 +86,7 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
     }
 
     /** Returns a command that splits the group of a register. */
-    static byte[] split(final int register, final int childId) {
+    public static byte[] split(final int register, final int childId) {
         final byte[] command = request(register, childId, 0);
         command[SPLIT_OFFSET] = 1;
         return command;
@@ -86,6 +97,11 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
         return groupId % 3 == 1;
     }
 
+    /** Returns the state machine for the host. */
+    public StateMachine stored() {
+        return isOnDisk(groupId) ? new JournaledMachine<>(this, disk) : this;
+    }
+
     @Override
     public void useTimers(final Timers clock) {
         timers = clock;
@@ -93,19 +109,19 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
-        machine.beforeCommand();
+        listener.beforeCommand();
         final int register = (int) command.buffer().getLong(command.offset());
         final long id = command.buffer().getLong(command.offset() + ID_OFFSET);
         state[HASH] = StateHash.mix(state[HASH], command.index());
-        if (command.buffer().getByte(command.offset() + SPLIT_OFFSET) == 1) {
+        final boolean isSplit = command.buffer().getByte(command.offset() + SPLIT_OFFSET) == 1;
+        if (isSplit) {
             splitOff((int) id, command);
         } else if (owns(register)) {
             state[VALUES + register] = id;
             state[EXPIRIES + register] = command.timeMs() + 1 + id * 131 % LONGEST_TIMER_MS;
             Objects.requireNonNull(timers).schedule(register, state[EXPIRIES + register]);
-            groups.exactlyOnce().onApplied(machine.nodeId(), id, (long) groupId << Integer.SIZE | command.index());
         }
-        groups.get(groupId).checkers().stateMachineSafety().onApplied(machine.nodeId(), command.index(), stateHash());
+        listener.onApplied(command.index(), !isSplit && owns(register) ? id : 0, stateHash());
         answer(register, response);
     }
 
@@ -131,7 +147,7 @@ final class RangeMachine implements TimedStateMachine, SessionStateMachine {
             state[OWNERS + register] = childId;
             state[EXPIRIES + register] = 0;
         }
-        groups.onSplit(machine.nodeId(), groupId, childId, command.index());
+        listener.onSplit(childId, command.index());
     }
 
     @Override

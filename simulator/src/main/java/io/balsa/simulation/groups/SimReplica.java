@@ -2,7 +2,6 @@ package io.balsa.simulation.groups;
 
 import static io.balsa.simulation.SimViolation.require;
 
-import io.balsa.apply.JournaledMachine;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.node.RaftGroup;
 import io.balsa.node.RaftHost;
@@ -167,8 +166,8 @@ final class SimReplica {
     }
 
     StateMachine newStateMachine(final GroupTable groups) {
-        registers = new RangeMachine(groupId, machine, groups);
-        return RangeMachine.isOnDisk(groupId) ? new JournaledMachine<>(registers, machine.disk()) : registers;
+        registers = new RangeMachine(groupId, machine.disk(), new CheckedCommands(groupId, machine, groups));
+        return registers.stored();
     }
 
     boolean hasTimers() {

@@ -18,10 +18,11 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the processes of a {@link ProcessNode}: starts, pauses and kills them, and collects their output.
+ * Manages the processes of a {@link ProcessNode} or a {@link ProcessHost}: starts, pauses and kills them, and collects their output.
  *
  * <p>Threading: one thread; a second one reads the output of the process.
  */
@@ -31,6 +32,8 @@ final class MemberProcess {
     private final int nodeId;
     private final Properties identity;
     private final SimRandom random;
+    private final Class<?> program;
+    private final Path directory;
     private final Path errors;
     private final Collection<AppliedCommand> applied = new ConcurrentLinkedQueue<>();
     private final List<CompletableFuture<Void>> readers = new ArrayList<>();
@@ -40,10 +43,14 @@ final class MemberProcess {
      * @param members all members, with the addresses that the node uses for them
      * @param random determines the settings
      */
-    MemberProcess(final int nodeId, final String members, final Path folder, final SimRandom random) {
+    MemberProcess(
+            final int nodeId, final boolean isHost, final String members, final Path folder, final SimRandom random) {
         this.nodeId = nodeId;
         this.random = random;
-        identity = ProcessSettings.identity(nodeId, members, folder.resolve("node-" + nodeId));
+        program = isHost ? ProcessHost.class : ProcessNode.class;
+        directory = folder.resolve("node-" + nodeId);
+        final Properties ofNode = ProcessSettings.identity(nodeId, members, directory);
+        identity = isHost ? ProcessSettings.ofHost(ofNode) : ofNode;
         errors = folder.resolve("node-" + nodeId + ".txt");
     }
 
@@ -58,7 +65,7 @@ final class MemberProcess {
                 "java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
-                ProcessNode.class.getName()));
+                program.getName()));
         ProcessSettings.draw(identity, random).forEach((key, value) -> command.add(key + "=" + value));
         final Process started = new ProcessBuilder(command)
                 .redirectError(Redirect.appendTo(errors.toFile()))
@@ -83,6 +90,13 @@ final class MemberProcess {
         // The method of Process would also close its output, which may not be read yet.
         running().toHandle().destroyForcibly();
         running().waitFor();
+    }
+
+    /** Kills the process, and starts another one with an empty disk. */
+    void wipe() throws IOException, InterruptedException {
+        kill();
+        IoUtil.delete(directory.toFile(), false);
+        start();
     }
 
     /** Pauses or resumes the process. */

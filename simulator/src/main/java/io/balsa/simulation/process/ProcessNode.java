@@ -16,28 +16,37 @@ import java.util.Properties;
  * ends, which also happens when the run has ended.
  */
 public final class ProcessNode {
+    private static final FileOutputStream OUTPUT = new FileOutputStream(FileDescriptor.out);
+
     private ProcessNode() {}
 
     /** Runs a node. Each argument is a setting with its value, as in a properties file. */
     public static void main(final String[] arguments) throws IOException {
-        final Properties settings = new Properties();
-        settings.load(new StringReader(String.join("\n", arguments)));
-        final FileOutputStream output = new FileOutputStream(FileDescriptor.out);
         final RegisterMachine registers = new RegisterMachine(
                 ProcessRun.REGISTERS,
                 operationId -> Long.BYTES,
-                (index, sessionId, operationId, hash) -> print(output, new AppliedCommand(index, operationId, hash)));
-        final RaftNode node = RaftNode.launch(NodeConfig.fromProperties(settings), registers);
-        while (System.in.read() >= 0) {
-            // Only the end of the input matters.
-        }
+                (index, sessionId, operationId, hash) -> print(new AppliedCommand(0, index, operationId, hash)));
+        final RaftNode node = RaftNode.launch(config(arguments), registers);
+        awaitEndOfInput();
         node.close();
     }
 
+    static NodeConfig config(final String[] arguments) throws IOException {
+        final Properties settings = new Properties();
+        settings.load(new StringReader(String.join("\n", arguments)));
+        return NodeConfig.fromProperties(settings);
+    }
+
+    static void awaitEndOfInput() throws IOException {
+        while (System.in.read() >= 0) {
+            // Only the end of the input matters.
+        }
+    }
+
     /** Write the line with one call: the process may be killed at any moment. */
-    private static void print(final FileOutputStream output, final AppliedCommand command) {
+    static void print(final AppliedCommand command) {
         try {
-            output.write((command.line() + "\n").getBytes(StandardCharsets.US_ASCII));
+            OUTPUT.write((command.line() + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

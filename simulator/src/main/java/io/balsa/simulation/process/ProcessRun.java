@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
  * Tests without simulation. The nodes are processes on this machine, with their own threads, files and sockets. They are killed, paused,
  * cut off and restarted at random, with other settings after each start. Meanwhile, threads use {@link BalsaClient}, and other clients
  * misbehave. The results of the threads are checked as in a simulated run.
+ *
+ * <p>In a run of hosts, groups also split and move all the time, and one host loses its disk.
  *
  * <p>This can find races, which a simulation with one thread cannot. A failure may not be repeatable.
  *
@@ -39,10 +43,12 @@ public final class ProcessRun {
     /** Name of the file with the history of the clients, see {@link HistoryFile}. */
     public static final String HISTORY = "history.edn";
 
+    static final long ANSWER_SECONDS = 60;
+
     private static final int CLIENTS = 2;
     private static final int CALLERS_OF_A_CLIENT = 4;
     private static final int LONGEST_PAUSE_MS = 1_500;
-    private static final long ANSWER_SECONDS = 60;
+    private static final int LONGEST_SPLIT_MS = 30;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** What can happen to a node. */
@@ -55,20 +61,25 @@ public final class ProcessRun {
 
     private final SimRandom random;
     private final Path folder;
+    private final boolean hasGroups;
     private final List<Member> members = new ArrayList<>();
     private final List<MemberProcess> nodes = new ArrayList<>();
+    private final List<RegisterClient> clients = new ArrayList<>();
+    private final List<ThreadCaller> callers = new ArrayList<>();
 
     /**
      * Prepares a run.
      *
      * @param seed determines the affected nodes and the durations; the results differ each time
-     * @param nodeCount number of nodes, at least 3
+     * @param nodeCount number of voters, at least 3
+     * @param hasGroups whether the processes are hosts; there is then one more, so that replicas can move
      * @param folder folder for the files of the nodes, and for the history of the clients
      */
-    public ProcessRun(final long seed, final int nodeCount, final Path folder) {
+    public ProcessRun(final long seed, final int nodeCount, final boolean hasGroups, final Path folder) {
         random = SimRandom.of(seed, "processes", 0);
         this.folder = folder;
-        for (int nodeId = 1; nodeId <= nodeCount; nodeId++) {
+        this.hasGroups = hasGroups;
+        for (int nodeId = 1; nodeId <= nodeCount + (hasGroups ? 1 : 0); nodeId++) {
             members.add(new Member(nodeId, "127.0.0.1", Ports.free(), Ports.free()));
         }
     }
@@ -76,51 +87,77 @@ public final class ProcessRun {
     /**
      * Runs for the given time, and then until all callers have their answers.
      *
-     * @return number of answered operations
+     * @return counts of what has happened, as text
      * @throws SimViolation if a property is violated
      */
-    public long run(final Duration time) throws IOException, InterruptedException {
-        final List<BalsaClient> clients = new ArrayList<>();
+    public String run(final Duration time) throws IOException, InterruptedException {
+        final ClientConfig config = ClientConfig.builder()
+                .members(members.stream().map(Member::clientAddress).collect(Collectors.joining(",")))
+                .requestTimeout(REQUEST_TIMEOUT)
+                .build();
         try (NodeLinks links = new NodeLinks(members);
-                RudeClient rude = new RudeClient(random)) {
+                RudeClient rude = new RudeClient(random);
+                HostOperator operator = new HostOperator(config, members.size())) {
             for (final Member member : members) {
                 final String known = links.membersFor(member.nodeId());
                 nodes.add(new MemberProcess(
-                        member.nodeId(), known, folder, SimRandom.of(random.nextLong(), "settings", 0)));
+                        member.nodeId(), hasGroups, known, folder, SimRandom.of(random.nextLong(), "settings", 0)));
             }
             for (final MemberProcess node : nodes) {
                 node.start();
             }
-            final List<ThreadCaller> callers = startCallers(clients);
-            final long endNs = System.nanoTime() + time.toNanos();
-            while (System.nanoTime() - endNs < 0) {
-                final int struck = random.below(nodes.size());
-                nodes.get(struck).requireRunningFor(random.below(LONGEST_PAUSE_MS));
-                final Member visited = members.get(random.below(nodes.size()));
-                rude.connect(new InetSocketAddress(visited.host(), visited.clientPort()));
-                strike(struck, links);
+            if (hasGroups) {
+                operator.start(SimRandom.of(random.nextLong(), "operator", 0));
             }
-            end(callers);
-            clients.forEach(BalsaClient::close);
+            startCallers(config);
+            disturb(time, links, rude, operator);
+            final String ofGroups = hasGroups ? operator.finish() : "";
+            endCallers();
+            clients.forEach(RegisterClient::close);
             for (final MemberProcess node : nodes) {
                 node.close();
             }
-            return judge(callers);
+            return "answered=" + judge() + ofGroups;
         } finally {
+            callers.forEach(ThreadCaller::end);
+            callers.forEach(Thread::interrupt);
             nodes.forEach(MemberProcess::discard);
-            clients.forEach(BalsaClient::close);
+            clients.forEach(RegisterClient::close);
         }
     }
 
-    private List<ThreadCaller> startCallers(final List<BalsaClient> clients) {
-        final String addresses = members.stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    private void disturb(final Duration time, final NodeLinks links, final RudeClient rude, final HostOperator operator)
+            throws IOException, InterruptedException {
+        final long startNs = System.nanoTime();
+        boolean wipes = hasGroups;
+        int splits = 0;
+        double progress = 0;
+        while (progress < 1) {
+            final int struck = random.below(nodes.size());
+            nodes.get(struck).requireRunningFor(random.below(LONGEST_PAUSE_MS));
+            progress = (double) (System.nanoTime() - startNs) / time.toNanos();
+            final Member visited = members.get(random.below(nodes.size()));
+            rude.connect(new InetSocketAddress(visited.host(), visited.clientPort()));
+            // The registers allow only so many splits. They are spread over the run, and each comes right before a
+            // fault.
+            while (clients.get(0) instanceof HostClient client && splits < progress * client.registerCount()) {
+                client.split(random.below(client.registerCount()), ++splits);
+                nodes.get(struck).requireRunningFor(random.below(LONGEST_SPLIT_MS));
+            }
+            if (wipes && progress > 0.5) {
+                wipes = false;
+                nodes.get(struck).wipe();
+                operator.onWiped(struck + 1);
+            } else {
+                strike(struck, links);
+            }
+        }
+    }
+
+    private void startCallers(final ClientConfig config) {
         final AtomicLong operationIds = new AtomicLong();
-        final List<ThreadCaller> callers = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
-            final BalsaClient client = BalsaClient.open(ClientConfig.builder()
-                    .members(addresses)
-                    .requestTimeout(REQUEST_TIMEOUT)
-                    .build());
+            final RegisterClient client = hasGroups ? new HostClient(config) : new NodeClient(BalsaClient.open(config));
             clients.add(client);
             for (int j = 0; j < CALLERS_OF_A_CLIENT; j++) {
                 final int number = callers.size() + 1;
@@ -129,7 +166,6 @@ public final class ProcessRun {
             }
         }
         callers.forEach(Thread::start);
-        return callers;
     }
 
     /** Only one node at a time is affected, so that the others can continue. */
@@ -150,7 +186,7 @@ public final class ProcessRun {
         }
     }
 
-    private static void end(final List<ThreadCaller> callers) throws InterruptedException {
+    private void endCallers() throws InterruptedException {
         callers.forEach(ThreadCaller::end);
         for (final ThreadCaller caller : callers) {
             caller.join(TimeUnit.SECONDS.toMillis(ANSWER_SECONDS));
@@ -163,13 +199,22 @@ public final class ProcessRun {
         }
     }
 
-    private long judge(final List<ThreadCaller> callers) throws IOException {
+    private long judge() throws IOException {
         final Checkers checkers = new Checkers(nodes.size());
+        final Map<Integer, Checkers> ofGroups = new HashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
             final int nodeId = i + 1;
             nodes.get(i).applied().forEach(command -> {
-                checkers.stateMachineSafety().onApplied(nodeId, command.index(), command.hash());
-                checkers.exactlyOnce().onApplied(nodeId, command.operationId(), command.index());
+                ofGroups.computeIfAbsent(command.groupId(), id -> new Checkers(nodes.size()))
+                        .stateMachineSafety()
+                        .onApplied(nodeId, command.index(), command.hash());
+                if (command.operationId() != 0) {
+                    checkers.exactlyOnce()
+                            .onApplied(
+                                    nodeId,
+                                    command.operationId(),
+                                    (long) command.groupId() << Integer.SIZE | command.index());
+                }
             });
         }
         final List<Operation> operations = callers.stream()

@@ -37,14 +37,14 @@ final class ProcessSettings {
 
     private ProcessSettings() {}
 
-    /** Returns valid settings with the given identity, which contains the members and the directory. */
+    /** Returns valid settings that keep the given ones, such as the members and the directory. */
     static Properties draw(final Properties identity, final SimRandom random) {
         final Properties settings = new Properties();
         settings.putAll(identity);
         USUAL.forEach((setting, value) -> settings.setProperty(setting.key(), value.toString()));
         final double share = MOST_CHANGED * random.below(4) / 3;
         for (final NodeSetting setting : NodeSetting.values()) {
-            if (!KEPT.contains(setting) && random.happens(share)) {
+            if (!KEPT.contains(setting) && !identity.containsKey(setting.key()) && random.happens(share)) {
                 change(settings, setting, random);
             }
         }
@@ -53,6 +53,7 @@ final class ProcessSettings {
         } else if (random.happens(0.5)) {
             settings.setProperty("threading.mode", ThreadingMode.SHARED_ADAPTIVE_SYNC.name());
         }
+        settings.putAll(identity);
         return settings;
     }
 
@@ -69,6 +70,17 @@ final class ProcessSettings {
         } catch (final IllegalArgumentException e) {
             // Keep the old value.
         }
+    }
+
+    /** Adds what a host needs. Its groups share the load, so each takes its snapshots after fewer entries. */
+    static Properties ofHost(final Properties identity) {
+        identity.setProperty("admin.users", "*");
+        identity.setProperty("threading.mode", ThreadingMode.SHARED.name());
+        identity.setProperty(NodeSetting.SNAPSHOT_ENTRIES.key(), "200");
+        identity.setProperty(NodeSetting.LOG_TAIL_ENTRIES.key(), "20");
+        EnumSet.of(NodeSetting.WITNESS, NodeSetting.STAGE_CAPACITY, NodeSetting.PEER_VERSION)
+                .forEach(setting -> identity.setProperty(setting.key(), String.valueOf(setting.defaultValue())));
+        return identity;
     }
 
     /** Returns the properties that identify a node. */

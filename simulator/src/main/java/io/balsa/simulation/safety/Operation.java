@@ -104,7 +104,7 @@ public final class Operation {
         return result != UNKNOWN;
     }
 
-    long result() {
+    public long result() {
         return result;
     }
 

@@ -16,6 +16,15 @@ class ProcessRunTest {
     @Thorough
     @Test
     void shouldFindNoViolationWhenProcessesAreDisturbed() throws Exception {
-        assertThat(new ProcessRun(1, 3, folder).run(Duration.ofSeconds(4))).isPositive();
+        assertThat(new ProcessRun(1, 3, false, folder).run(Duration.ofSeconds(4)))
+                .matches("answered=[1-9]\\d*");
+    }
+
+    @Thorough
+    @Test
+    void shouldFindNoViolationWhenGroupsSplitAndMove() throws Exception {
+        assertThat(new ProcessRun(1, 3, true, folder).run(Duration.ofSeconds(10)))
+                .contains("splits=", "moves=")
+                .doesNotContain("=0");
     }
 }

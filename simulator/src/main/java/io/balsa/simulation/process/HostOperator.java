@@ -1,0 +1,122 @@
+package io.balsa.simulation.process;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.HostAdmin;
+import io.balsa.client.HostSurvey;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.groups.RangeMachine;
+import io.balsa.simulation.liveness.LivenessChecker;
+import io.balsa.testing.Background;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/**
+ * Drains and balances the hosts of a {@link ProcessRun} without a break. It repairs nothing, except that a wiped host joins its groups again.
+ *
+ * <p>Threading: the thread of the run. The moves have a thread of their own.
+ */
+final class HostOperator implements AutoCloseable {
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final HostAdmin admin;
+    private final int hostCount;
+    private final Map<Integer, List<Integer>> voters = new HashMap<>();
+    private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
+    private long moves;
+    private volatile int wipedId;
+    private volatile boolean isStopped;
+
+    HostOperator(final ClientConfig config, final int hostCount) {
+        admin = HostAdmin.of(config);
+        this.hostCount = hostCount;
+    }
+
+    /** Creates the first groups on all hosts except the last one, and starts the moves. */
+    void start(final SimRandom random) {
+        insist(() -> admin.create(
+                0, RangeMachine.FIRST_GROUPS, IntStream.range(1, hostCount).toArray()));
+        moving = Background.run(() -> {
+            while (!isStopped) {
+                attempt(this::survey);
+                attempt(() -> admin.drain(1 + random.below(hostCount), line -> {}));
+                attempt(this::survey);
+                attempt(() -> admin.balance(line -> {}));
+            }
+        });
+    }
+
+    void onWiped(final int hostId) {
+        wipedId = hostId;
+    }
+
+    /** Counts the moves since the last survey, and lets the wiped host join. */
+    private HostSurvey survey() {
+        final int hostId = wipedId;
+        final HostSurvey survey = admin.survey();
+        survey.groups().forEach((groupId, replicas) -> {
+            if (replicas.get(0).isLeader()) {
+                final List<Integer> now = replicas.get(0).voters();
+                final List<Integer> before = voters.put(groupId, now);
+                moves += before == null || now.containsAll(before) ? 0 : 1;
+            }
+            if (survey.hosts().containsKey(hostId)
+                    && replicas.get(0).hasMember(hostId)
+                    && replicas.stream().noneMatch(replica -> replica.hostId() == hostId)) {
+                admin.join(groupId, hostId);
+            }
+        });
+        return survey;
+    }
+
+    /** Ends the moves. A last balance must succeed, and leave no group with a problem. Returns what the run has done to the groups. */
+    String finish() {
+        close();
+        insist(() -> {
+            survey();
+            admin.balance(line -> {});
+            final HostSurvey survey = survey();
+            for (final int groupId : survey.groups().keySet()) {
+                if (!survey.problemOf(groupId).isEmpty()) {
+                    throw new ClientException("group " + groupId + ": " + survey.problemOf(groupId));
+                }
+            }
+        });
+        return " splits=" + (voters.size() - RangeMachine.FIRST_GROUPS) + " moves=" + moves + " wiped=" + wipedId;
+    }
+
+    private void insist(final Runnable action) {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ProcessRun.ANSWER_SECONDS);
+        for (String problem = attempt(action); !problem.isEmpty(); problem = attempt(action)) {
+            SimViolation.require(
+                    System.nanoTime() - endNs < 0,
+                    LivenessChecker.PROPERTY,
+                    "the operator fails for %d s, though all hosts run: %s",
+                    ProcessRun.ANSWER_SECONDS,
+                    problem);
+        }
+    }
+
+    /** Returns why an action has failed, or an empty text. */
+    private static String attempt(final Runnable action) {
+        try {
+            action.run();
+            return "";
+        } catch (final ClientException e) {
+            LockSupport.parkNanos(RETRY_NS);
+            return e.toString();
+        }
+    }
+
+    @Override
+    public void close() {
+        isStopped = true;
+        moving.join();
+    }
+}
