@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     private final NodeConfig config;
     private final OwnClient<GroupClient> ownClient = new OwnClient<>(() -> GroupClient.open(ClientConfig.of(this)));
+    private final OpenAdditions additions = new OpenAdditions();
     private final GroupHost parts;
     private final HostRunner runner;
 
@@ -112,7 +113,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
      * @throws IllegalArgumentException if an id is invalid, or this host is not among the members
      */
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
-        return parts.groups().create(groupId, memberIds);
+        return additions.add(() -> parts.groups().create(groupId, memberIds));
     }
 
     /**
@@ -124,7 +125,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
      * @throws IllegalArgumentException if an id is invalid
      */
     public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
-        return parts.groups().join(groupId, firstMemberIds);
+        return additions.add(() -> parts.groups().join(groupId, firstMemberIds));
     }
 
     /**

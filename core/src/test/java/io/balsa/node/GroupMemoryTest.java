@@ -46,7 +46,7 @@ class GroupMemoryTest {
             final RaftHost host = hosts.start(1);
 
             assertThatThrownBy(() -> await(host.create(0, 1))).hasMessageContaining("was removed");
-            assertThatThrownBy(() -> hosts.create(IntStream.range(removedCount, removedCount + 10 * BATCH), 1))
+            assertThatThrownBy(() -> hosts.create(IntStream.range(removedCount, removedCount + 100 * BATCH), 1))
                     .hasMessageContaining("raise -Xmx");
             assertThat(host.groups()).hasSizeGreaterThan(2000);
             assertThat(CountingMachine.countOf(host.group(removedCount).submit(CountingMachine.ADD)))
