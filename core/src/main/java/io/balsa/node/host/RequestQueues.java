@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>If a queue is full, the request's channel is <em>shed</em>: it ends like a broken connection, and the client sends its requests again.
  * All later requests of that channel are discarded too, so that no command overtakes another.
  *
- * <p>If all queues together are too long, those that have held the most memory for the longest time are shed. So stuck groups never cause
- * the refusal of a request to another group.
+ * <p>If all queues together are too long, those that have held the most memory for the longest time are shed. So the stuck groups make
+ * room for the others.
  *
  * <p>Threading: the loop.
  */
