@@ -17,6 +17,7 @@
       6   zones of the members; also the rule that commits need two zones (entry.xml)
       7   witnesses, which need no message: see IndexReport
       8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
+      9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -24,7 +25,7 @@
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="8" semanticVersion="8.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="9" semanticVersion="9.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -39,6 +40,7 @@
         </composite>
         <type name="Address" primitiveType="char" length="272" characterEncoding="UTF-8"
               description="host:peerPort:clientPort, followed by zero bytes"/>
+        <type name="MemberIds" primitiveType="int32" length="64" description="Node ids in ascending order, followed by zeros"/>
         <set name="VoteRequestFlags" encodingType="uint32">
             <choice name="preVote"
                     description="Pre-vote: asks whether the voter would grant its vote; the answer does not commit the voter to anything">0</choice>
@@ -210,11 +212,11 @@
     </sbe:message>
 
     <sbe:message name="Lagging" id="27" sinceVersion="8" blockLength="8"
-                 description="Repeated while the sender's state machine is behind or hangs: the sender would be a bad leader">
+                 description="Repeated while the sender cannot serve: it would be a bad leader">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <!-- Hosts with many groups. A node with one group ignores HostBeat and Link. -->
+    <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation and Dissolved. -->
 
     <sbe:message name="HostBeat" id="28" sinceVersion="8" blockLength="8"
                  description="A loop of the sender is running. Replaces the heartbeats of the loop's resting groups">
@@ -239,6 +241,30 @@
 
     <sbe:message name="Wake" id="31" sinceVersion="8" blockLength="8" description="Rejects or withdraws a Rest">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+    </sbe:message>
+
+    <sbe:message name="SplitStatus" id="32" sinceVersion="9" blockLength="24"
+                 description="How far a split of the group has got on the sender's host. A replica that waits in the split repeats its question">
+        <field name="groupId" id="1" type="int32" description="Id of the parent"/>
+        <field name="childId" id="2" type="int32" description="Id of the child"/>
+        <field name="index" id="3" type="int64" description="Index of the command that splits the parent"/>
+        <field name="stage" id="4" type="int32" description="Position of a constant of SplitHandler.Stage"/>
+        <field name="question" id="5" type="int32" description="1 asks for the receiver's stage; 0 is the answer"/>
+    </sbe:message>
+
+    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="280"
+                 description="Repeated while the receiver is a member of the child of a split, but lacks its state. Needs no link">
+        <field name="groupId" id="1" type="int32" description="Id of the child"/>
+        <field name="parentId" id="2" type="int32" description="Id of the parent"/>
+        <field name="index" id="3" type="int64" description="Index of the command that has split the parent"/>
+        <field name="leads" id="4" type="int32" description="1 if the sender leads the child"/>
+        <field name="firstMembers" id="5" type="MemberIds" offset="24" description="Members of the parent at the split"/>
+    </sbe:message>
+
+    <sbe:message name="Dissolved" id="34" sinceVersion="9" blockLength="16"
+                 description="Answers a Link: an operator has removed the group from all hosts, so the receiver deletes its replica">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="origin" id="2" type="int64" offset="8" description="Origin of the group's log, 0 if it had none"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A group that a split has created. Snapshots of its parent list it, so a member that never applies the split still learns of it.
+ * A group that a split has created. Snapshots of its parent list it, so that its id stays used, and a backup finds it.
  *
  * <pre>
  *   0        4            8         16               20

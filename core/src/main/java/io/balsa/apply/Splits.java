@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The splits of one replica: the groups that it has created, and the split that it waits for.
  *
- * <p>After a command has split the group, the handed state exists only in memory. Until the new group is durable, the replica applies
+ * <p>After a command has split the group, the handed state exists only in memory. Until a majority has stored it, the replica applies
  * nothing, answers nothing, writes no batch, and neither takes nor installs a snapshot. So after a crash, it applies the command again.
  *
  * <p>Threading: the thread that owns the {@link ApplyAgent}.
@@ -25,11 +25,9 @@ public final class Splits {
     private final ReplicatedClock clock;
     private int ownId = NO_GROUP;
     private List<ChildGroup> children = List.of();
-    /** Number of children for which this host has nothing more to do. */
-    private int settledCount;
 
     private @Nullable Split pending;
-    /** The group of the pending split, once it is durable or has no place on this host. */
+    /** The group of the pending split, once this replica may give up its state. */
     private @Nullable ChildGroup durable;
 
     Splits(final MachineCalls calls, final SessionTable sessions, final ReplicatedClock clock) {
@@ -100,16 +98,9 @@ public final class Splits {
         return children;
     }
 
-    /** Returns the oldest child from a snapshot or a record that this host may still have to create, or null. */
-    public @Nullable ChildGroup unsettled() {
-        return settledCount < children.size() ? children.get(settledCount) : null;
-    }
-
-    /** Reports that the host has dealt with the next child: the {@link #unsettled} one, or else the {@link #awaited} one. */
+    /** Reports that the {@link #awaited} split no longer needs the handed state. */
     public void onSettled(final ChildGroup child) {
-        if (settledCount++ == children.size()) {
-            durable = child;
-        }
+        durable = child;
     }
 
     /** Closes a handed state that was not written. */

@@ -5,6 +5,7 @@ import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.HostCall;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,9 @@ final class BalanceRun {
     private final AtomicInteger groupsLeft = new AtomicInteger();
     private final Queue<String> problems = new ConcurrentLinkedQueue<>();
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
+    /** The groups for which this run has started a replica, and the hosts that had them before. */
+    private final Map<Integer, List<Integer>> joinedGroups = new ConcurrentHashMap<>();
+
     private volatile @Nullable RuntimeException fatal;
     private long toldNs = System.nanoTime() - TELL_NS;
 
@@ -57,6 +61,9 @@ final class BalanceRun {
         long progressNs = 0;
         while (true) {
             final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
+            if (undoLateJoins(survey)) {
+                continue;
+            }
             final BalancePlan plan = new BalancePlan(survey, leaving, spreads);
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
@@ -97,6 +104,23 @@ final class BalanceRun {
                             .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
             HostCalls.pause();
         }
+    }
+
+    /** Deletes the empty replicas that this run has started while each host removed its own. Returns whether there were any. */
+    private boolean undoLateJoins(final HostSurvey survey) {
+        boolean hasFound = false;
+        for (final Map.Entry<Integer, List<Integer>> group : joinedGroups.entrySet()) {
+            final List<ReplicaReport> left = survey.groups().getOrDefault(group.getKey(), List.of());
+            if (survey.hosts().keySet().containsAll(group.getValue())
+                    && left.stream()
+                            .allMatch(replica -> replica.commitIndex() == 0
+                                    && !group.getValue().contains(replica.hostId()))) {
+                joinedGroups.remove(group.getKey());
+                left.forEach(replica -> tryStep(survey, BalanceStep.discard(replica.hostId(), replica)));
+                hasFound |= !left.isEmpty();
+            }
+        }
+        return hasFound;
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
@@ -141,13 +165,21 @@ final class BalanceRun {
     }
 
     private boolean tryStep(final HostSurvey survey, final BalanceStep step) {
+        final int groupId = step.call().groupId();
+        if (step.call().operation() == HostCall.Operation.JOIN) {
+            joinedGroups.put(
+                    groupId,
+                    survey.groups().getOrDefault(groupId, List.of()).stream()
+                            .map(ReplicaReport::hostId)
+                            .toList());
+        }
         try {
             calls.change(survey, step.hostId(), step.call());
         } catch (final RequestRejectedException e) {
             throw e;
         } catch (final ClientException e) {
             problems.add(step + ": " + e.getMessage());
-            failedGroups.add(step.call().groupId());
+            failedGroups.add(groupId);
             return false;
         }
         if (step.call().toId() != 0) {

@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -108,7 +109,7 @@ public final class HostAdmin {
                 for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
                     final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
                             .filter(id -> needed(survey.groups().get(id), hostId) == operation);
-                    changeAll(calls, survey, hostId, operation, ids, members);
+                    callsFor(operation, ids, members).forEach(call -> calls.change(survey, hostId, call));
                 }
             });
         }
@@ -145,17 +146,15 @@ public final class HostAdmin {
         final List<ReplicaReport> replicas =
                 Objects.requireNonNull(survey.groups().get(groupId));
         try (HostCalls calls = new HostCalls(config)) {
-            calls.change(
-                    survey,
-                    hostId,
-                    HostCall.of(Operation.JOIN, groupId, 1, replicas.get(0).firstMembers()));
+            calls.change(survey, hostId, HostCall.join(replicas.get(0)));
         }
     }
 
     /**
      * Deletes the replicas of groups with consecutive ids, and their data. This does not change the members of a group.
      *
-     * @param hostIds the hosts that delete their replicas; none for all hosts. All members must answer then
+     * @param hostIds the hosts that delete their replicas; none for all hosts. All voters must answer then. The groups never come
+     *     back, and a silent host deletes its replicas when it returns
      * @return number of deleted replicas
      */
     public int remove(final int firstGroupId, final int count, final int... hostIds) {
@@ -173,13 +172,13 @@ public final class HostAdmin {
             int removed = 0;
             for (final HostStatus host : survey.hosts().values()) {
                 if (chosen.contains(host.hostId())) {
-                    changeAll(
-                            calls,
-                            survey,
-                            host.hostId(),
-                            Operation.REMOVE,
-                            host.replicas().stream().mapToInt(ReplicaReport::groupId),
-                            List.of());
+                    final List<HostCall> removals = hostIds.length == 0
+                            ? dissolutions(survey)
+                            : callsFor(
+                                    Operation.REMOVE,
+                                    host.replicas().stream().mapToInt(ReplicaReport::groupId),
+                                    List.of());
+                    removals.forEach(call -> calls.change(survey, host.hostId(), call));
                     removed += host.replicas().size();
                 }
             }
@@ -187,22 +186,37 @@ public final class HostAdmin {
         }
     }
 
-    /** Sends one call for each run of consecutive ids, so that their groups share a sync. */
-    private static void changeAll(
-            final HostCalls calls,
-            final HostSurvey survey,
-            final int hostId,
-            final Operation operation,
-            final IntStream groupIds,
-            final List<Integer> members) {
+    /** Also a host without a replica gets these calls, because a split or a move may be about to create one. */
+    private static List<HostCall> dissolutions(final HostSurvey survey) {
+        return callsFor(Operation.REMOVE, survey.groups().keySet().stream().mapToInt(id -> id), List.of()).stream()
+                .map(call -> call.with(survey.groups().tailMap(call.groupId()).values().stream()
+                        .limit(call.count())
+                        .map(HostAdmin::originOf)
+                        .toList()))
+                .toList();
+    }
+
+    private static long originOf(final List<ReplicaReport> replicas) {
+        return replicas.stream()
+                .mapToLong(ReplicaReport::logOrigin)
+                .filter(origin -> origin != 0)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns one call for each run of consecutive ids, so that their groups share a sync. */
+    private static List<HostCall> callsFor(
+            final Operation operation, final IntStream groupIds, final List<Integer> members) {
+        final List<HostCall> calls = new ArrayList<>();
         final int[] ids = groupIds.toArray();
         int start = 0;
         for (int end = 1; end <= ids.length; end++) {
             if (end == ids.length || ids[end] != ids[end - 1] + 1 || end - start == HostCall.MAX_COUNT) {
-                calls.change(survey, hostId, HostCall.of(operation, ids[start], end - start, members));
+                calls.add(HostCall.of(operation, ids[start], end - start, members));
                 start = end;
             }
         }
+        return calls;
     }
 
     private static int lastId(final int firstGroupId, final int count) {

@@ -56,12 +56,24 @@ public final class HostSurvey {
         return Collections.unmodifiableSortedMap(groups);
     }
 
-    /** Returns what is wrong with a group; empty if it has a leader and all its voters run. */
+    /** Returns what is wrong with a group; empty if it has a leader and all its members can serve. */
     public String problemOf(final int groupId) {
-        return problemOf(groupId, Set.of());
+        final List<ReplicaReport> replicas = groups.getOrDefault(groupId, List.of());
+        final List<String> problems = new ArrayList<>(List.of(problemOf(groupId, Set.of())));
+        for (final ReplicaReport replica : replicas) {
+            final Impairment impairment = replica.impairment();
+            if (impairment != null
+                    && replica.problem().isEmpty()
+                    && replicas.get(0).hasMember(replica.hostId())) {
+                problems.add(
+                        "host " + replica.hostId() + ": " + impairment.cause().text());
+            }
+        }
+        problems.remove("");
+        return String.join("; ", problems);
     }
 
-    /** Like {@link #problemOf(int)}, but accepts that the replicas of some hosts do not run. */
+    /** Like {@link #problemOf(int)}, but accepts impaired replicas, and that the replicas of some hosts do not run. */
     public String problemOf(final int groupId, final Set<Integer> ignoredHostIds) {
         final List<ReplicaReport> replicas = groups.get(groupId);
         if (replicas == null) {

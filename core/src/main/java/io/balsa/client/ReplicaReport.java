@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host reports about its replica of a group.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param isJoint whether the voters are changing
  * @param firstMembers the voters with which the group was created
  * @param problem why the replica does not run; empty if it does
+ * @param impairment why the replica cannot serve; null if it can, or if its host runs an older release
  */
 public record ReplicaReport(
         int groupId,
@@ -30,7 +32,38 @@ public record ReplicaReport(
         List<Integer> learners,
         boolean isJoint,
         List<Integer> firstMembers,
-        String problem) {
+        String problem,
+        @Nullable Impairment impairment) {
+    /** Creates a report without an impairment. */
+    public ReplicaReport(
+            final int groupId,
+            final int hostId,
+            final int leaderId,
+            final long term,
+            final long commitIndex,
+            final long appliedIndex,
+            final long logOrigin,
+            final List<Integer> voters,
+            final List<Integer> learners,
+            final boolean isJoint,
+            final List<Integer> firstMembers,
+            final String problem) {
+        this(
+                groupId,
+                hostId,
+                leaderId,
+                term,
+                commitIndex,
+                appliedIndex,
+                logOrigin,
+                voters,
+                learners,
+                isJoint,
+                firstMembers,
+                problem,
+                null);
+    }
+
     /** Returns whether this replica runs and considers itself the leader. */
     public boolean isLeader() {
         return leaderId == hostId && problem.isEmpty();

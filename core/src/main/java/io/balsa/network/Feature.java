@@ -40,7 +40,13 @@ public enum Feature {
     /** A node skips unknown fields at the end of a message's block. */
     GROWING_MESSAGES(8, Absent.IGNORED),
     /** A connection carries the messages of many groups. */
-    GROUPS(8, Absent.IGNORED);
+    GROUPS(8, Absent.IGNORED),
+    /** A node also tells the others while its disk is full, or while it is paused. */
+    IMPAIRMENT_REPORTS(9, Absent.IGNORED),
+    /** A replica reports whether its host has the child of a split. */
+    SPLIT_REPORTS(9, Absent.IGNORED),
+    /** A host tells another one that it lacks the child of a split, or has a replica of a dissolved group. */
+    GROUP_NOTICES(9, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

@@ -4,8 +4,10 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
+import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
+import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
@@ -13,6 +15,7 @@ import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
+import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
@@ -100,6 +103,8 @@ public final class PeerMessage {
                     LinkDecoder.TEMPLATE_ID,
                     RestDecoder.TEMPLATE_ID,
                     WakeDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
+            case SplitStatusDecoder.TEMPLATE_ID -> Feature.SPLIT_REPORTS.sinceVersion();
+            case InvitationDecoder.TEMPLATE_ID, DissolvedDecoder.TEMPLATE_ID -> Feature.GROUP_NOTICES.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

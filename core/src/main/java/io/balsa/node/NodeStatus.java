@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogUsage;
@@ -13,6 +14,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The visible state of a node: its leader, its log, its progress and the resources that it uses.
@@ -84,6 +86,11 @@ public final class NodeStatus {
     /** Returns whether this leader rejects writes, because its disk or the disks of a majority are full or broken. */
     public boolean rejectsWrites() {
         return published.rejectsWrites();
+    }
+
+    /** Returns why this replica cannot serve, and for how long. Returns null if it can serve, or only lacks a leader. */
+    public @Nullable Impairment impairment() {
+        return published.impairment();
     }
 
     /** Returns the index of the newest snapshot, 0 for none. */

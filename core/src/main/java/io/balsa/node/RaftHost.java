@@ -4,6 +4,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
 import io.balsa.client.LocalPort;
+import io.balsa.client.hosts.HostDesk;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.host.GroupHost;
 import io.balsa.node.host.Host;
@@ -118,10 +119,12 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Creates an empty replica of a group that runs on other hosts. Unless this host is still a member, add it afterwards with
-     * {@link RaftGroup#changeMembership} on the leader. Only this method brings back a removed group. Repeating the call has no effect.
+     * {@link RaftGroup#changeMembership} on the leader. The replica votes only after it has caught up. Only this method brings back a
+     * removed replica. Repeating the call has no effect.
      *
      * @param firstMemberIds the group's {@link RaftGroup#firstMembers}, not its current members
-     * @return completes when the replica is durable and runs, before it has caught up
+     * @return completes when the replica is durable and runs, before it has caught up. Fails with an {@link IllegalStateException} if
+     *     {@link io.balsa.client.HostAdmin#remove} has removed the group from all hosts
      * @throws IllegalArgumentException if an id is invalid
      */
     public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
@@ -130,7 +133,8 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Stops this host's replica of a group, and deletes its data. Neither a late message nor a restart brings it back. If the group goes on
-     * elsewhere, first remove this host from its members. The call has no effect if the host does not have the group.
+     * elsewhere, first remove this host from its members. The call has no effect if the host does not have the group. So to end a
+     * group while replicas may be moving, use {@link io.balsa.client.HostAdmin#remove}.
      *
      * @return completes when the removal is durable, and the state machine is closed
      */
@@ -200,6 +204,10 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     @Nullable
     HostedGroup find(final int groupId) {
         return parts.groups().find(groupId);
+    }
+
+    HostDesk desk() {
+        return parts.desk();
     }
 
     InvokedAgents invokedAgents() {

@@ -147,6 +147,44 @@ class HostAdminTest extends CountingHosts {
 
     @Test
     @Thorough
+    void shouldKeepAGroupRemovedOnIdleAndSilentHosts() {
+        start(3, settings -> settings.adminUsers("*")
+                .set(NodeSetting.MAX_COMMAND_BYTES, 16)
+                .set(NodeSetting.MAX_RESPONSE_BYTES, 16));
+        admin().create(0, HostCall.MAX_COUNT, 1);
+        add(1, 7);
+        admin().join(7, 3);
+        final HostCall outdated =
+                HostCall.join(admin().survey(7).groups().get(7).get(0));
+        hosts.stop(3);
+
+        assertThat(admin().remove(0, HostCall.MAX_COUNT)).isEqualTo(HostCall.MAX_COUNT);
+
+        IntStream.of(1, 2).forEach(hosts::stop);
+        IntStream.of(2, 3).forEach(hosts::start);
+        Spin.until(() -> hosts.host(3).groups().length == 0);
+        for (final int hostId : new int[] {2, 3}) {
+            assertThatThrownBy(() -> RawHostCalls.send(config(), hostId, outdated))
+                    .hasMessageContaining("removed from all hosts");
+        }
+    }
+
+    @Test
+    @Thorough
+    void shouldUndoItsJoinWhenEachHostHasRemovedTheGroupDuringADrain() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 1);
+        add(1, 7);
+        beforeMachine = groupId -> TestHosts.await(hosts.host(1).remove(7));
+
+        admin().drain(1, line -> {});
+
+        assertThat(machine(2, 7)).isNotNull();
+        assertThat(admin().survey().groups()).isEmpty();
+    }
+
+    @Test
+    @Thorough
     void shouldOperateHostsFromTheCommandLine() {
         start(3, settings -> settings.adminUsers("*"));
         assertThat(run(0, "hosts create 1-6 --on 1,2")).contains("6 of 6");

@@ -5,6 +5,8 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostAdmin;
 import io.balsa.client.LeaderDiskFullException;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.WatchedDisk;
@@ -53,6 +55,10 @@ class HostFullDiskTest extends CountingHosts {
                 .forEach(id -> assertThat(CountingMachine.countOf(host.group(id).query(ADD)))
                         .isOne());
         IntStream.range(0, GROUPS).forEach(this::addWhenAccepted);
+        final HostAdmin admin = HostAdmin.of(
+                ClientConfig.builder().members(hosts.clientAddresses()).build());
+        assertThat(admin.survey().groups().keySet())
+                .allMatch(id -> admin.survey().problemOf(id).contains("host 1: the disk is full"));
         isFull = false;
         addWhenAccepted(LONE_GROUP);
         Spin.until(() -> IntStream.of(host.groups()).allMatch(id -> machine(1, id).count == 2));

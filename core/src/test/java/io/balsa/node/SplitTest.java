@@ -5,56 +5,26 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientException;
-import io.balsa.client.GroupClient;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
-import io.balsa.disk.FileDisk;
-import io.balsa.disk.Folders;
 import io.balsa.node.PurseMachine.Kind;
-import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Group 0 starts with 100 coins, and splits. */
-class SplitTest {
-    @RegisterExtension
-    final CapturedLog events = new CapturedLog("io.balsa.node");
-
-    private final Map<List<Integer>, PurseMachine> purses = new ConcurrentHashMap<>();
-
-    @TempDir
-    private Path directory;
-
-    private TestHosts hosts;
-    private GroupClient client;
-    private int snapshotEntries = 100_000;
-    private volatile boolean writesParts = true;
-
-    @AfterEach
-    void close() {
-        CloseHelper.closeAll(client, hosts);
-        assertThat(purses.values()).noneMatch(purse -> purse.hasOpenPart);
-    }
-
+class SplitTest extends SplittingHosts {
     @Test
     void shouldHandStateAndTimersToTheNewGroup() {
         start(1, false);
@@ -219,9 +189,17 @@ class SplitTest {
         }
         IntStream.of(2, 3).forEach(hosts::stop);
         await(send(0, Kind.SPLIT, 1));
-        await(hosts.host(1).remove(1));
         shortenLog(0, 1);
+        // The only replica with the state goes after both invitations, and before it can send the state.
+        final AtomicInteger invited = new AtomicInteger();
+        final RaftHost first = hosts.host(1);
+        beforeMachine = (hostId, groupId) -> {
+            invited.addAndGet(groupId);
+            Spin.until(() -> groupId == 0 || first.find(1) == null);
+        };
         IntStream.of(2, 3).forEach(hosts::start);
+        Spin.until(() -> invited.get() == 2);
+        await(first.remove(1));
         Spin.until(() -> hosts.host(2).groups().length + hosts.host(3).groups().length == 4);
 
         final NodeStatus child = hosts.host(3).group(1).status();
@@ -264,7 +242,7 @@ class SplitTest {
     @Thorough
     @ParameterizedTest(name = "host {0}")
     @ValueSource(ints = {3, 4})
-    void shouldMarkTheChildWhenAWipedHostRestartsBeforeTheSplit(final int hostId) throws IOException {
+    void shouldMarkAnInvitedChildWhenAWipedHostHasRecoveredItsParent(final int hostId) throws IOException {
         start(3, false);
         if (hostId == 4) {
             await(hosts.start(4).join(0, 1, 2, 3));
@@ -274,21 +252,22 @@ class SplitTest {
                     .changeMembership(MembershipChange.builder().addVoter(4).build()));
         }
         await(send(0, Kind.SPLIT, 1));
-        // Without other replicas of the child, no peer reports the loss or ends it.
-        for (final int id : IntStream.rangeClosed(1, hostId).toArray()) {
-            Spin.until(() -> hosts.host(id).groups().length == 2);
-            await(hosts.host(id).remove(1));
-        }
-        hosts.stop(hostId);
-        Folders.delete(new FileDisk(), directory.resolve("host-" + hostId));
-        writesParts = false;
+        catchUp(hostId, 1);
+        wipe(hostId);
+        beforeMachine = (id, groupId) ->
+                assertThat(groupId).as("only the parent may start").isZero();
         await(hosts.start(hostId).join(0, 1, 2, 3));
-        Spin.until(() -> purse(hostId, 0).hasOpenPart && mayVote(hostId, 0));
-
+        catchUp(hostId, 0);
+        Spin.until(() -> mayVote(hostId, 0));
         hosts.stop(hostId);
         final Path groups = directory.resolve("host-" + hostId + "/groups");
         Files.createDirectories(groups.resolve("1/last-copy"));
-        writesParts = true;
+        // The other replicas of the child go after the invitation, so no peer reports the loss or ends it.
+        final List<RaftHost> others =
+                IntStream.range(1, hostId).mapToObj(hosts::host).toList();
+        beforeMachine =
+                (id, groupId) -> others.stream().filter(other -> groupId == 1).forEach(other -> await(other.remove(1)));
+
         hosts.start(hostId);
 
         Spin.until(() -> hosts.host(hostId).groups().length == 2);
@@ -339,59 +318,5 @@ class SplitTest {
         await(send(0, Kind.SPLIT, 2));
         Spin.until(() -> hosts.host(3).groups().length == 3);
         Spin.until(() -> purse(3, 1).coins == 7 && purse(1, 1).coins == 50);
-    }
-
-    private void splitWithoutHost3() {
-        hosts.stop(3);
-        await(send(0, Kind.SPLIT, 1));
-        shortenLog(0, 1, 2);
-    }
-
-    private boolean mayVote(final int hostId, final int groupId) {
-        return hosts.host(hostId)
-                .find(groupId)
-                .replica()
-                .parts()
-                .raft()
-                .status()
-                .mayVote();
-    }
-
-    /** Sends commands until these hosts have deleted all earlier entries. */
-    private void shortenLog(final int groupId, final int... hostIds) {
-        final long index = hosts.leader(groupId).status().lastIndex();
-        Spin.until(() -> countOf(send(groupId, Kind.ADD, 0)) > 0
-                && IntStream.of(hostIds)
-                        .allMatch(id -> hosts.host(id).group(groupId).status().firstIndex() > index + 1));
-    }
-
-    private void start(final int hostCount, final boolean isOnDisk) {
-        hosts = new TestHosts(
-                directory,
-                hostCount,
-                (hostId, groupId) -> {
-                    final PurseMachine purse = new PurseMachine();
-                    purse.writesParts = writesParts;
-                    purses.put(List.of(hostId, groupId), purse);
-                    return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;
-                },
-                config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
-                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
-                        .set(NodeSetting.HOST_LOOPS, 2));
-        hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
-        client = GroupClient.open(hosts.clientAddresses());
-        await(send(0, Kind.ADD, 100));
-    }
-
-    private PurseMachine purse(final int hostId, final int groupId) {
-        return purses.get(List.of(hostId, groupId));
-    }
-
-    private CompletableFuture<byte[]> send(final int groupId, final Kind kind, final int number) {
-        return client.group(groupId).commandAsync(PurseMachine.command(kind, number));
-    }
-
-    private long coins(final int groupId) {
-        return countOf(client.group(groupId).queryAsync(new byte[1]));
     }
 }

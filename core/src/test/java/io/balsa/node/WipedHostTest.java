@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
+import io.balsa.client.Impairment;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
@@ -55,7 +56,7 @@ class WipedHostTest {
     }
 
     @Test
-    void shouldNotVoteInAChildThatWasRemovedEverywhere() {
+    void shouldNotReviveAChildThatWasRemovedEverywhere() {
         start(1, 2, 3);
         send(3, 0, Kind.SPLIT, 1);
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
@@ -66,7 +67,7 @@ class WipedHostTest {
         await(hosts.host(3).join(0, 1, 2, 3));
 
         catchUp(3, 0);
-        assertThat(votesInChild(3)).isFalse();
+        assertThat(hosts.host(3).groups()).containsExactly(0);
     }
 
     @Test
@@ -86,10 +87,21 @@ class WipedHostTest {
                 .changeMembership(MembershipChange.builder().addVoter(2).build()));
 
         catchUp(2, 0);
-        assertThat(votesInChild(2)).isFalse();
+        assertThat(hosts.host(2).groups()).containsExactly(0);
         assertThat(send(2, 1, Kind.ADD, 1)).isEqualTo(58);
         admin().drain(2, line -> {});
         assertThat(hosts.host(2).groups()).isEmpty();
+    }
+
+    @Test
+    void shouldNotVoteAfterAJoinAlthoughItIsNoFirstMember() {
+        start(1);
+        hosts.stop(1);
+
+        await(hosts.host(2).join(0, 1));
+        hosts.stop(2);
+
+        assertThat(hosts.start(2).group(0).status().impairment().cause()).isEqualTo(Impairment.Cause.REJOIN);
     }
 
     @Test
@@ -107,10 +119,6 @@ class WipedHostTest {
         hosts = new TestHosts(directory, 3, (hostId, groupId) -> new PurseMachine(), config -> config.adminUsers("*"));
         hosts.create(IntStream.of(0), memberIds);
         send(1, 0, Kind.ADD, 100);
-    }
-
-    private boolean votesInChild(final int hostId) {
-        return hosts.host(hostId).find(1).replica().parts().raft().status().mayVote();
     }
 
     private void wipe(final int hostId) {

@@ -1,6 +1,7 @@
 package io.balsa.client.hosts;
 
 import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,11 +23,16 @@ import org.agrona.collections.Int2IntCounterMap;
  * <p>The aims, most important first: no member on a host that leaves; the voters of a group in different zones; equal numbers of voters per
  * host; equal numbers of leaders per host. Each change improves one aim and harms no earlier one, so the search ends. The number of voters of a
  * group never changes.
+ *
+ * <p>An {@linkplain Impairment impaired} replica gets no leadership, and gives its own to a fit voter. A host with a full disk gets nothing.
  */
 public final class BalancePlan {
     private final HostSurvey survey;
     private final Set<Integer> leaving;
+    /** The hosts that can take replicas. */
     private final int[] staying;
+
+    private final Set<Integer> full = new TreeSet<>();
     private final Int2IntCounterMap zones = new Int2IntCounterMap(0);
     private final Int2IntCounterMap voterCounts = new Int2IntCounterMap(0);
     private final Int2IntCounterMap leaderCounts = new Int2IntCounterMap(0);
@@ -42,8 +48,11 @@ public final class BalancePlan {
     public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
         this.survey = survey;
         this.leaving = leaving;
+        survey.hosts().values().stream()
+                .filter(host -> host.replicas().stream().anyMatch(BalancePlan::hasFullDisk))
+                .forEach(host -> full.add(host.hostId()));
         staying = survey.hosts().keySet().stream()
-                .filter(id -> !leaving.contains(id))
+                .filter(id -> !leaving.contains(id) && !full.contains(id))
                 .mapToInt(id -> id)
                 .toArray();
         survey.hosts().values().forEach(host -> zones.addAndGet(host.hostId(), host.zone()));
@@ -56,8 +65,9 @@ public final class BalancePlan {
             improve(voterCounts, this::improveVoters);
         }
         groups.stream()
-                .filter(group -> !group.voters.contains(group.leaderId) || leaving.contains(group.leaderId))
-                .forEach(group -> lead(group, idlest(group.voters)));
+                .filter(group -> !group.voters.contains(group.leaderId)
+                        || unfitness(group, group.leaderId) > unfitness(group, idlest(group, group.voters)))
+                .forEach(group -> lead(group, idlest(group, group.voters)));
         if (spreads) {
             improve(leaderCounts, this::improveLeader);
         }
@@ -90,6 +100,11 @@ public final class BalancePlan {
         }
     }
 
+    private static boolean hasFullDisk(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null && impairment.cause() == Impairment.Cause.FULL_DISK;
+    }
+
     private static boolean isOn(final int hostId, final List<ReplicaReport> replicas) {
         return replicas.stream().anyMatch(replica -> replica.hostId() == hostId);
     }
@@ -98,7 +113,7 @@ public final class BalancePlan {
         for (final int fromId : group.now.voters()) {
             if (leaving.contains(fromId) && !moveVoter(group, fromId, toId -> true)) {
                 problems.add("group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
-                        + "; add a host");
+                        + "; add a host" + (full.isEmpty() ? "" : ", or make room on the hosts " + full));
             }
         }
     }
@@ -160,19 +175,31 @@ public final class BalancePlan {
     }
 
     private boolean improveLeader(final Placement group, final int keptCount) {
-        final int toId = idlest(group.voters);
+        final int toId = idlest(group, group.voters);
         final boolean isBetter = leaderCounts.get(group.leaderId) > Math.max(keptCount, leaderCounts.get(toId) + 1)
-                && !leaving.contains(toId);
+                && unfitness(group, toId) == 0;
         if (isBetter) {
             lead(group, toId);
         }
         return isBetter;
     }
 
-    private int idlest(final Collection<Integer> hostIds) {
+    private int idlest(final Placement group, final Collection<Integer> hostIds) {
         return Collections.min(
                 hostIds,
-                Comparator.<Integer, Boolean>comparing(leaving::contains).thenComparingInt(leaderCounts::get));
+                Comparator.<Integer>comparingInt(id -> unfitness(group, id)).thenComparingInt(leaderCounts::get));
+    }
+
+    /** Returns 0 for a host that should lead a group, 1 for one that cannot serve it, and 2 for one that leaves. */
+    private int unfitness(final Placement group, final int hostId) {
+        if (leaving.contains(hostId)) {
+            return 2;
+        }
+        // A replica that is no voter yet catches up before its move ends.
+        final boolean isImpaired = group.now.voters().contains(hostId)
+                && group.replicas.stream()
+                        .anyMatch(replica -> replica.hostId() == hostId && replica.impairment() != null);
+        return isImpaired || full.contains(hostId) ? 1 : 0;
     }
 
     private void lead(final Placement group, final int toId) {
@@ -210,12 +237,11 @@ public final class BalancePlan {
             final List<Integer> successors =
                     group.voters.stream().filter(voters::contains).toList();
             if (fromId == leaderId && !successors.isEmpty()) {
-                leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(successors);
+                leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(group, successors);
                 steps.add(BalanceStep.lead(groupId, fromId, leaderId));
             }
             if (!isOn(toId, group.replicas)) {
-                steps.add(new BalanceStep(
-                        toId, HostCall.of(HostCall.Operation.JOIN, groupId, 1, group.now.firstMembers())));
+                steps.add(new BalanceStep(toId, HostCall.join(group.now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);

@@ -17,7 +17,8 @@ public record BalanceStep(int hostId, HostCall call) {
                 leaderId, new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)));
     }
 
-    static BalanceStep discard(final int hostId, final ReplicaReport leader) {
+    /** @param leader a replica that knows that the host is no member */
+    public static BalanceStep discard(final int hostId, final ReplicaReport leader) {
         return new BalanceStep(
                 hostId,
                 new HostCall(HostCall.Operation.DISCARD, leader.groupId(), 1, 0, 0, leader.appliedIndex(), List.of()));

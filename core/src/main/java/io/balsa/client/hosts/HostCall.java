@@ -1,21 +1,32 @@
 package io.balsa.client.hosts;
 
+import io.balsa.client.ReplicaReport;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A request to a host itself: the body of a {@code HostRequest}. Every call is safe to repeat.
  *
  * <pre>
- *   | operation 4 | groupId 4 | count 4 | fromId 4 | toId 4 | index 8 | number of ids 1 | id 4 ... | later fields |
+ *   | operation 4 | groupId 4 | count 4 | fromId 4 | toId 4 | index 8 | number of ids 1 | id 4 ... |
+ *   | number of origins 2 | origin 8 ... | later fields |          older releases ignore this line
  * </pre>
  *
  * @param count number of groups from {@code groupId} on
+ * @param origins for each group, the number of the origin of its log, or 0; empty if the call needs none
  */
 public record HostCall(
-        Operation operation, int groupId, int count, int fromId, int toId, long index, List<Integer> memberIds) {
+        Operation operation,
+        int groupId,
+        int count,
+        int fromId,
+        int toId,
+        long index,
+        List<Integer> memberIds,
+        List<Long> origins) {
     /** Most groups of one call. This bounds the time that a call takes from the host's loop. */
     public static final int MAX_COUNT = 512;
 
@@ -27,7 +38,7 @@ public record HostCall(
         CREATE,
         /** Creates an empty replica of a group that was created with {@code memberIds}. */
         JOIN,
-        /** Deletes replicas. */
+        /** Deletes replicas. With {@code origins}, it dissolves their groups: no host may have them again. */
         REMOVE,
         /** Deletes a replica that was no member at {@code index}, unless it has got later entries. */
         DISCARD,
@@ -37,14 +48,43 @@ public record HostCall(
         REPLACE
     }
 
+    public HostCall(
+            final Operation operation,
+            final int groupId,
+            final int count,
+            final int fromId,
+            final int toId,
+            final long index,
+            final List<Integer> memberIds) {
+        this(operation, groupId, count, fromId, toId, index, memberIds, List.of());
+    }
+
+    /** Returns the call that joins the group of a replica. */
+    public static HostCall join(final ReplicaReport other) {
+        return of(Operation.JOIN, other.groupId(), 1, other.firstMembers()).with(List.of(other.logOrigin()));
+    }
+
+    public HostCall with(final List<Long> newOrigins) {
+        return new HostCall(operation, groupId, count, fromId, toId, index, memberIds, newOrigins);
+    }
+
+    /** Returns the origin of one of the groups, or 0. */
+    public long originOf(final int id) {
+        return origins.isEmpty() ? 0 : origins.get(id - groupId);
+    }
+
     public static HostCall of(
             final Operation operation, final int groupId, final int count, final List<Integer> memberIds) {
         return new HostCall(operation, groupId, count, 0, 0, 0, memberIds);
     }
 
     public byte[] encode() {
-        final ByteBuffer out = ByteBuffer.allocate(
-                        5 * Integer.BYTES + Long.BYTES + 1 + memberIds.size() * Integer.BYTES)
+        final ByteBuffer out = ByteBuffer.allocate(5 * Integer.BYTES
+                        + Long.BYTES
+                        + 1
+                        + memberIds.size() * Integer.BYTES
+                        + Short.BYTES
+                        + origins.size() * Long.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN);
         out.putInt(operation.ordinal())
                 .putInt(groupId)
@@ -53,6 +93,8 @@ public record HostCall(
                 .putInt(toId)
                 .putLong(index);
         HostPage.putIds(out, memberIds);
+        out.putShort((short) origins.size());
+        origins.forEach(out::putLong);
         return out.array();
     }
 
@@ -72,8 +114,14 @@ public record HostCall(
                     in.getInt(),
                     in.getInt(),
                     in.getLong(),
-                    HostPage.getIds(in));
-            if (call.groupId < 0 || call.count < 0 || call.count > MAX_COUNT) {
+                    HostPage.getIds(in),
+                    Stream.generate(in::getLong)
+                            .limit(in.hasRemaining() ? in.getChar() : 0)
+                            .toList());
+            if (call.groupId < 0
+                    || call.count < 0
+                    || call.count > MAX_COUNT
+                    || (!call.origins.isEmpty() && call.origins.size() != call.count)) {
                 throw new IllegalArgumentException(
                         "bad range of groups: first=" + call.groupId + ", count=" + call.count);
             }

@@ -1,6 +1,7 @@
 package io.balsa.client.hosts;
 
 import io.balsa.client.HostStatus;
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to {@link HostCall.Operation#LIST}: a record for the host, and one for each replica. A record starts with its length, so it can
@@ -16,6 +18,7 @@ import java.util.List;
  * <pre>
  *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 |
  *   replica  | length 2 | groupId 4 | leaderId 4 | term 8 | commit 8 | applied 8 | origin 8 | voters | learners | joint 1 | first | problem |
+ *            | cause 1 | durationMs 8 |      only if it is impaired
  * </pre>
  */
 public final class HostPage {
@@ -51,6 +54,10 @@ public final class HostPage {
             final byte[] text = problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS))
                     .getBytes(StandardCharsets.UTF_8);
             out.putShort((short) text.length).put(text);
+            final Impairment impairment = replica.impairment();
+            if (impairment != null) {
+                out.put((byte) impairment.cause().ordinal()).putLong(impairment.durationMs());
+            }
             out.putShort(start, (short) (out.position() - start));
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -75,7 +82,8 @@ public final class HostPage {
                     getIds(in),
                     in.get() != 0,
                     getIds(in),
-                    getText(in)));
+                    getText(in),
+                    getImpairment(in)));
         }
         return new HostStatus(hostId, address, host.getInt(), host.getLong(), host.getLong(), replicas);
     }
@@ -85,6 +93,13 @@ public final class HostPage {
         final ByteBuffer record = page.slice(page.position(), length).order(ByteOrder.LITTLE_ENDIAN);
         page.position(page.position() + length);
         return record;
+    }
+
+    /** Ignores the causes of later releases. */
+    private static @Nullable Impairment getImpairment(final ByteBuffer in) {
+        final Impairment.Cause[] causes = Impairment.Cause.values();
+        final int code = in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : causes.length;
+        return code < causes.length ? new Impairment(causes[code], in.getLong()) : null;
     }
 
     private static String getText(final ByteBuffer in) {

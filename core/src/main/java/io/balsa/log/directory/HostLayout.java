@@ -89,9 +89,27 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
     /** Switches to the complete, repaired log. Returns the new folder of the damaged one. */
     public Path useRepairedLog(final int loop) throws IOException {
         final Path damaged = Folders.freeName(disk, logOf(loop).resolveSibling(LogRepair.DAMAGED));
+        disk.createDirectories(repairMark());
+        disk.syncWayTo(repairMark());
         disk.rename(logOf(loop), damaged);
         finishRepairs();
         return damaged;
+    }
+
+    /** Runs a task if a log was repaired since the task has last ended. */
+    public void afterRepair(final Runnable task) {
+        if (disk.exists(repairMark())) {
+            task.run();
+            try {
+                Folders.delete(disk, repairMark());
+            } catch (final IOException e) {
+                throw DataDirectory.unusable(path, e);
+            }
+        }
+    }
+
+    private Path repairMark() {
+        return path.resolve("just-repaired");
     }
 
     /** Does the second rename of {@link #useRepairedLog}, also after a crash. */

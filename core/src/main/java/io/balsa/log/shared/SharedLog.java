@@ -14,6 +14,7 @@ import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
@@ -38,6 +39,9 @@ import org.agrona.concurrent.NanoClock;
 public final class SharedLog implements LoopStorage {
     private static final long PEER_INDEXES_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int PEER_INDEXES_PER_TICK = 64;
+
+    /** The loss mark in the tombstone of a dissolved group. Even an older release lets no replica with this mark vote. */
+    private static final long DISSOLVED = Long.MAX_VALUE;
 
     private final HostLayout layout;
     private final PagePool pool = new PagePool();
@@ -185,6 +189,43 @@ public final class SharedLog implements LoopStorage {
                 : 0;
     }
 
+    /** Returns the loss mark of a group or tombstone. That of a tombstone covers all entries that the replica had. */
+    public long lostIndexOf(final int groupId) {
+        return get(groupId).lostIndex;
+    }
+
+    /** Returns whether the group has the tombstone that {@link #dissolve} writes. */
+    public boolean isDissolved(final int groupId) {
+        return isRemoved(groupId) && lostIndexOf(groupId) == DISSOLVED;
+    }
+
+    /**
+     * Returns the index of a group's log up to which this host may have forgotten what it did, or {@link Long#MAX_VALUE} if that is unknown.
+     * The replica stores it as the index of the peer with the host's own id.
+     */
+    public long forgottenIndexOf(final int groupId) {
+        final boolean isKnown = isRemoved(groupId) || (contains(groupId) && lostIndexOf(groupId) == 0);
+        return isKnown ? get(groupId).peerIndexes().getOrDefault(identity().nodeId(), 0L) : Long.MAX_VALUE;
+    }
+
+    /** Makes each {@link #forgottenIndexOf} unknown, durably. A repair of any loop may have dropped a child of any group. */
+    public void onRepaired() {
+        IntStream.concat(IntStream.of(groupIds()), IntStream.of(removedIds()))
+                .mapToObj(this::get)
+                .forEach(group -> {
+                    group.setPeer(identity().nodeId(), Long.MAX_VALUE);
+                    write(group);
+                });
+        syncNow();
+    }
+
+    private void write(final StoredGroup group) {
+        writer.writeState(group);
+        if (group.isRemoved) {
+            tombstones.put(group);
+        }
+    }
+
     /** See {@link ReplicaStorage#directory}. Any thread. */
     public Path directoryOf(final int groupId) {
         return layout.directoryOf(groupId);
@@ -211,7 +252,7 @@ public final class SharedLog implements LoopStorage {
         }
         final StoredGroup group = new StoredGroup(groupId, pool);
         group.firstMembers = IntStream.of(firstMembers).sorted().toArray();
-        if (isRemoved(groupId)) {
+        if (isRemoved(groupId) && !isDissolved(groupId)) {
             final StoredGroup tombstone = get(groupId);
             group.term = tombstone.term;
             group.votedFor = tombstone.votedFor;
@@ -232,6 +273,9 @@ public final class SharedLog implements LoopStorage {
     /** Replaces a group with a tombstone, then deletes its folder, then runs {@code done}. The replica must be closed. */
     public void remove(final int groupId, final Runnable done) {
         final StoredGroup group = get(groupId);
+        if (group.lostIndex != 0) {
+            group.setPeer(identity().nodeId(), Long.MAX_VALUE);
+        }
         group.lostIndex = Math.max(1, Math.max(group.lostIndex, group.lastIndex));
         writer.keep(group, 0, 0, 0);
         group.isRemoved = true;
@@ -245,6 +289,21 @@ public final class SharedLog implements LoopStorage {
             beingRemoved.remove(groupId);
             done.run();
         }));
+    }
+
+    /**
+     * Records that a group was removed from all hosts. This host must have no replica of it, but needs no tombstone either.
+     *
+     * @param origin number of the origin of the group's log
+     */
+    public void dissolve(final int groupId, final long origin) {
+        final StoredGroup tombstone = new StoredGroup(groupId, pool);
+        tombstone.setPeer(identity().nodeId(), forgottenIndexOf(groupId));
+        tombstone.origin = origin == 0 ? OriginMark.NONE : new OriginMark(new Origin(origin, 1, 1), false);
+        tombstone.lostIndex = DISSOLVED;
+        tombstone.isRemoved = true;
+        write(tombstone);
+        count();
     }
 
     /** Runs a task when all changes so far are durable, with every sync policy. */
@@ -360,6 +419,8 @@ public final class SharedLog implements LoopStorage {
 
         @Override
         public void continueFrom(final NewestSnapshot snapshot) {
+            // The new replica counts its writes from the start.
+            group.requestedSequence = 0;
             snapshot.requireReaches(log, directory());
             if (!snapshot.isIn(this)) {
                 log.tryReset(snapshot.index(), snapshot.term());

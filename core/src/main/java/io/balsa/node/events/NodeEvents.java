@@ -388,14 +388,18 @@ public final class NodeEvents {
     public static void splitWaits(final int nodeId, final int childId, final Throwable cause) {
         log(
                 System.Logger.Level.WARNING,
-                "a split waits, because host {0} cannot create group {1}: {2}",
+                "a split waits for the other members, because host {0} cannot create group {1}: {2}",
                 nodeId,
                 childId,
                 cause);
     }
 
     public static void childLeftOut(final int nodeId, final String reason) {
-        log(System.Logger.Level.WARNING, "host {0} must join the child of a split later: {1}", nodeId, reason);
+        log(System.Logger.Level.WARNING, "host {0} lacks the child of a split: {1}", nodeId, reason);
+    }
+
+    public static void dissolved(final int nodeId) {
+        log(System.Logger.Level.INFO, "host {0} deletes its replica, because the group was removed everywhere", nodeId);
     }
 
     public static void closed(final int nodeId) {

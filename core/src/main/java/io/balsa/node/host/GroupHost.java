@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.client.ClientPort;
+import io.balsa.client.hosts.HostDesk;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.monitoring.Metric;
@@ -33,6 +34,7 @@ public final class GroupHost {
     private final ParkUntil workerIdle = new ParkUntil(tasks::isPending, () -> ParkUntil.USUAL_NS);
     private final Host host;
     private final Groups groups;
+    private final HostDesk desk;
     private final List<Metric> metrics;
 
     /**
@@ -63,6 +65,9 @@ public final class GroupHost {
             while (loops.size() < directory.layout().loopCount()) {
                 loops.add(new GroupLoop(host, directory));
             }
+            directory
+                    .layout()
+                    .afterRepair(() -> loops.forEach(loop -> loop.log().onRepaired()));
             groups = resources.add(new Groups(host, loops, tasks, machines, view));
             final List<Runnable> lastSteps = groups.recover();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
@@ -72,7 +77,8 @@ public final class GroupHost {
             openPorts();
             lastSteps.forEach(Runnable::run);
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
-            host.clientPort().useDesk(new RemoteAdmin(config, groups, process));
+            desk = new RemoteAdmin(config, groups, process);
+            host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
         } catch (final RuntimeException | Error e) {
@@ -123,6 +129,10 @@ public final class GroupHost {
 
     public Groups groups() {
         return groups;
+    }
+
+    public HostDesk desk() {
+        return desk;
     }
 
     public List<Metric> metrics() {

@@ -52,6 +52,7 @@ final class GroupLoop implements Chores, Executor {
     private final PeerRouter router;
     private final TaskQueue tasks;
     private final PortQuestions questions;
+    private final LoopFitness fitness;
     private final boolean isFirst;
     private @Nullable PeerRelay relay;
     private @Nullable RequestQueues queues;
@@ -78,6 +79,10 @@ final class GroupLoop implements Chores, Executor {
                 .limitNewFiles(() -> snapshots.reservedBytes() == 0
                         ? Long.MAX_VALUE
                         : freeBytes.getAsLong() - snapshots.reservedBytes());
+        final BlockedCalls calls = host.watch(
+                loop.services().applyMemory().scratch().running(),
+                isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
+        fitness = new LoopFitness(host.environment().clock(), calls, PartSettings.electionTimeoutNs(config));
         router = new PeerRouter(
                 config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters());
     }
@@ -105,7 +110,7 @@ final class GroupLoop implements Chores, Executor {
         onClose = whenClosed;
         loop.services().applyMemory().useChannels(port::isOpen);
         queues = new RequestQueues(host.config(), loop, port, portThread);
-        host.watch(loop.services().applyMemory().scratch().running(), isFirst ? port::tellBusy : connectionId -> {});
+
         host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
     }
 
@@ -145,6 +150,7 @@ final class GroupLoop implements Chores, Executor {
         parts.apply().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
         parts.apply().users().limitAdministrators(host.config().adminUsers());
         loop.replicas().add(slot, replica);
+        group.published.share(fitness);
         group.onStarted(replica);
         return () -> serve(group, replica, services.replies());
     }
@@ -226,6 +232,7 @@ final class GroupLoop implements Chores, Executor {
         }
         closing.removeIf(Closing::tryFinish);
         events().tick(nowNs);
+        fitness.tick(nowNs, log.canCreate());
         awakeCount = loop.replicas().awakeCount();
     }
 

@@ -59,6 +59,10 @@ final class GroupOperations {
                         loop);
     }
 
+    synchronized boolean isOpen(final int groupId) {
+        return open.containsKey(groupId);
+    }
+
     /** Removes the wrapper that a chain of futures has added. */
     static Throwable causeOf(final Throwable error) {
         return error instanceof CompletionException ? Objects.requireNonNullElse(error.getCause(), error) : error;

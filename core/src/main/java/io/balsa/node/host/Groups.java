@@ -2,11 +2,11 @@ package io.balsa.node.host;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.disk.Disk;
-import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
+import io.balsa.log.state.Origin;
+import io.balsa.log.state.OriginMark;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.events.NodeEvents;
@@ -16,6 +16,8 @@ import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.replica.ReplicaSplits;
+import io.balsa.node.replica.peers.GroupNotices;
+import io.balsa.node.replica.peers.Invitation;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.snapshot.SnapshotDisk;
@@ -24,13 +26,13 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -52,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-public final class Groups implements GroupAdmin, AutoCloseable {
+public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
         ELECTIONS(parts -> parts.counters().termsLed()),
@@ -86,6 +88,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private final IntFunction<? extends StateMachine> machines;
     private final Function<PublishedStatus, NodeStatus> view;
     private final GroupOperations operations;
+    private final GroupFolders folders;
+    private final Children children;
     private final SnapshotDisk snapshotDisk;
     private final int nodeId;
     /** Only the worker uses this. */
@@ -105,6 +109,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final NodeConfig config = host.config();
         nodeId = config.nodeId();
         operations = new GroupOperations(nodeId);
+        folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
+        children = new Children(this, folders, nodeId);
         snapshotDisk = new SnapshotDisk(
                 host.environment().disk(),
                 config.dataDirectory(),
@@ -113,6 +119,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
             loop.replicas().allowGroups(this::onFailure);
+            loop.router().notices().connect(this);
             IntStream.concat(
                             IntStream.of(loop.log().groupIds()),
                             IntStream.of(loop.log().removedIds()))
@@ -125,7 +132,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return earlierLoops.getOrDefault(groupId, groupId % loops.size());
     }
 
-    private GroupLoop loopOf(final int groupId) {
+    GroupLoop loopOf(final int groupId) {
         if (groupId < 0) {
             throw new IllegalArgumentException("not a group id: groupId=" + groupId + "; ids begin at 0");
         }
@@ -168,13 +175,27 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                     "a host can only create a group of which it is a member: groupId=" + groupId + ", nodeId=" + nodeId
                             + ", " + members + "; to add this host to a running group, use join");
         }
-        return operations.add(groupId, loopOf(groupId), () -> add(groupId, members, false));
+        return inTurn(groupId, () -> add(groupId, members, false, 0));
     }
 
     @Override
     public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
+        return join(groupId, firstMemberIds, 0);
+    }
+
+    /** @param origin number of the origin of the group's log, 0 if unknown. It tells the group from a dissolved one with its id */
+    CompletableFuture<Void> join(final int groupId, final int[] firstMemberIds, final long origin) {
         final Membership members = membership(groupId, firstMemberIds);
-        return operations.add(groupId, loopOf(groupId), () -> add(groupId, members, true));
+        return inTurn(groupId, () -> add(groupId, members, true, origin));
+    }
+
+    /** Runs an operation on the loop of a group, after all earlier ones for that group. */
+    CompletableFuture<Void> inTurn(final int groupId, final Supplier<CompletableFuture<Void>> steps) {
+        return operations.add(groupId, loopOf(groupId), steps);
+    }
+
+    boolean isChanging(final int groupId) {
+        return operations.isOpen(groupId);
     }
 
     private static Membership membership(final int groupId, final int[] memberIds) {
@@ -185,75 +206,52 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return Membership.ofVoters(memberIds);
     }
 
-    private CompletableFuture<Void> add(final int groupId, final Membership members, final boolean isJoin) {
+    private CompletableFuture<Void> add(
+            final int groupId, final Membership members, final boolean isJoin, final long origin) {
         final HostedGroup known = listed.get(groupId);
         if (known != null) {
             checkSame(known, members);
             return CompletableFuture.completedFuture(null);
         }
         final GroupLoop loop = loopOf(groupId);
+        final boolean reusesId = loop.log().isDissolved(groupId);
+        if (reusesId && (origin == 0 || origin == loop.log().originOf(groupId))) {
+            throw new IllegalStateException(
+                    "the group was removed from all hosts: groupId=" + groupId + "; choose another id");
+        }
         if (!isJoin) {
             checkNew(loop.log(), groupId, members);
         }
-        return setAside(groupId)
+        return folders.setAside(groupId)
                 .thenCompose(none -> add(newGroup(groupId, members), null, () -> {
                     final ReplicaStorage storage = loop.log().create(groupId, members.voters());
-                    if (isJoin && members.contains(nodeId) && storage.state().mustCatchUpTo() == 0) {
-                        // This founder has lost its log. Without the mark, two such replicas could elect each other.
+                    if (isJoin && storage.state().mustCatchUpTo() == 0) {
+                        // This host may have been a voter on a disk that it has lost.
                         storage.state().writeLoss(1);
+                    }
+                    if (reusesId) {
+                        storage.state().writeOrigin(new OriginMark(new Origin(origin, 1, 1), true));
                     }
                     return storage;
                 }));
     }
 
-    /** Adds a group that a split has created, unless this host has it or has removed it. */
-    private CompletableFuture<Void> addChild(final NewGroup split) {
-        final int groupId = split.child().groupId();
-        final GroupLoop loop = loopOf(groupId);
-        return operations.add(groupId, loop, () -> switch (split.placeIn(loop.log())) {
-            case FREE -> createChild(split, loop);
-            case SETTLED -> loop.whenDurable();
-            // After a crash between the two steps, the parent asks again, and finds the place free.
-            case JOINED ->
-                delete(Objects.requireNonNull(find(groupId))).thenComposeAsync(none -> createChild(split, loop), loop);
-            case TAKEN -> refuseChild(split, loop);
-        });
+    @Override
+    public void onInvitation(final Invitation invitation) {
+        children.onInvitation(invitation);
     }
 
-    private CompletableFuture<Void> createChild(final NewGroup split, final GroupLoop loop) {
-        final int groupId = split.child().groupId();
-        final SharedLog log = loop.log();
-        final NewGroup.Start start = split.start();
-        checkRoom(loop, groupId);
-        final HostedGroup group = newGroup(groupId, split.firstMembers());
-        // Writing the state deletes the folder, which is right only for the remains of an interrupted split.
-        final CompletableFuture<Void> cleared =
-                start == null || split.mayHaveExisted() ? setAside(groupId) : CompletableFuture.completedFuture(null);
-        final CompletableFuture<Void> written = start == null
-                ? cleared
-                : cleared.thenCompose(none -> start.write().apply(log.directoryOf(groupId)));
-        // If the group is stored and only fails to start, its state is safe, and its parent continues.
-        return written.thenCompose(none -> add(group, start == null ? null : split, () -> split.storeIn(log)))
-                .exceptionallyComposeAsync(
-                        error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
-                        loop);
+    /** Stops an empty replica and closes its state machine. The group stays listed, and must {@link #resume}. */
+    CompletableFuture<Void> suspend(final HostedGroup group) {
+        return withdraw(group, group.loop.stop(group)).thenRunAsync(() -> deleteMachine(group), worker);
     }
 
-    /** A parent that holds the child's state must wait, because that may be the only copy. */
-    private CompletableFuture<Void> refuseChild(final NewGroup split, final GroupLoop loop) {
-        final String reason = "another group has this id, or its replica has joined and is still empty: groupId="
-                + split.child().groupId() + ", parent=" + split.parentId() + ", index="
-                + split.child().index()
-                + "; if this lasts, move that group's data to an unused id, and only then remove it from this host";
-        if (split.start() != null) {
-            throw new IllegalStateException(reason);
-        }
-        loop.events().enter(split.parentId());
-        NodeEvents.childLeftOut(nodeId, reason);
-        return loop.whenDurable();
+    /** @param split the split that has written the group's first snapshot, or null */
+    CompletableFuture<Void> resume(final HostedGroup group, final @Nullable NewGroup split) {
+        return add(group, split, () -> group.loop.log().open(group.id));
     }
 
-    private void checkRoom(final GroupLoop loop, final int groupId) {
+    void checkRoom(final GroupLoop loop, final int groupId) {
         GroupLoop.checkMemory(loops, groupId);
         if (!loop.log().canCreate()) {
             throw new IllegalStateException("the disk is too full for a new group: groupId=" + groupId + ", data.dir="
@@ -265,34 +263,18 @@ public final class Groups implements GroupAdmin, AutoCloseable {
      * @param split the split that has written the group's first snapshot, or null
      * @param store adds the group to the log; runs on the loop
      */
-    private CompletableFuture<Void> add(
+    CompletableFuture<Void> add(
             final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
         return CompletableFuture.runAsync(() -> createMachine(group), worker)
                 .thenComposeAsync(
                         none -> {
-                            checkRoom(group.loop, group.id);
+                            if (!group.loop.log().contains(group.id)) {
+                                checkRoom(group.loop, group.id);
+                            }
                             return open(group, store.get(), split);
                         },
                         group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop);
-    }
-
-    /** A new replica must not adopt the folder of a group that a repair has lost. That folder may be a last copy, so it is kept. */
-    private CompletableFuture<Void> setAside(final int groupId) {
-        return CompletableFuture.runAsync(() -> setAside(loopOf(groupId).log().directoryOf(groupId)), worker);
-    }
-
-    private void setAside(final Path folder) {
-        final Disk disk = host.environment().disk();
-        try {
-            if (disk.exists(folder)) {
-                final Path free = Folders.freeName(disk, folder.resolveSibling(folder.getFileName() + ".lost-"));
-                disk.rename(folder, free);
-                disk.syncWayTo(free);
-            }
-        } catch (final IOException e) {
-            throw StorageException.of("the old folder of a group cannot be renamed", folder, e);
-        }
     }
 
     private CompletableFuture<Void> open(
@@ -342,7 +324,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    private HostedGroup newGroup(final int groupId, final Membership firstMembers) {
+    HostedGroup newGroup(final int groupId, final Membership firstMembers) {
         final PublishedStatus published =
                 new PublishedStatus(host.config(), host.environment().clock());
         return new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
@@ -390,7 +372,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 : folder.snapshots()
                         .newReader(Objects.requireNonNull(folder.snapshots().latest()));
         final Runnable serve = group.loop.start(group, recovery);
-        final ReplicaSplits splits = Objects.requireNonNull(group.replica()).allowSplits(this::addChild);
+        final ReplicaSplits splits = Objects.requireNonNull(group.replica()).allowSplits(children);
         if (split != null) {
             splits.startAsChild(split, Objects.requireNonNull(first));
         }
@@ -405,7 +387,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /** @param check throws to keep the replica; runs on its loop, right before it stops */
     CompletableFuture<Void> remove(final int groupId, final Consumer<HostedGroup> check) {
-        return operations.add(groupId, loopOf(groupId), () -> {
+        return inTurn(groupId, () -> {
             final HostedGroup group = listed.get(groupId);
             if (group == null) {
                 return CompletableFuture.completedFuture(null);
@@ -413,6 +395,61 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             check.accept(group);
             return delete(group);
         });
+    }
+
+    /**
+     * Removes a group for good, also if this host has no replica of it. The host refuses it from now on, and makes every other host that
+     * still has it do the same.
+     *
+     * @param origin number of the origin of the group's log, 0 if it has none
+     */
+    CompletableFuture<Void> dissolve(final int groupId, final long origin) {
+        return inTurn(groupId, () -> dissolveNow(groupId, origin));
+    }
+
+    private CompletableFuture<Void> dissolveNow(final int groupId, final long origin) {
+        final GroupLoop loop = loopOf(groupId);
+        final HostedGroup group = listed.get(groupId);
+        final long known = origin != 0 ? origin : loop.log().originOf(groupId);
+        return (group == null ? CompletableFuture.<Void>completedFuture(null) : delete(group))
+                .thenComposeAsync(
+                        none -> {
+                            loop.log().dissolve(groupId, known);
+                            loop.router().onDissolved(groupId);
+                            return loop.whenDurable();
+                        },
+                        loop);
+    }
+
+    @Override
+    public void onDissolved(final int groupId, final long origin) {
+        if (isSameGroup(groupId, origin)) {
+            final CompletableFuture<Void> unused = inTurn(groupId, () -> {
+                if (!isSameGroup(groupId, origin)) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                loopOf(groupId).events().enter(groupId);
+                NodeEvents.dissolved(nodeId);
+                return dissolveNow(groupId, origin);
+            });
+        }
+    }
+
+    /** Returns whether this host has a replica that has this origin, or that has neither an origin nor entries. */
+    private boolean isSameGroup(final int groupId, final long origin) {
+        final HostedGroup group = listed.get(groupId);
+        if (group == null || !group.loop.log().contains(groupId)) {
+            return false;
+        }
+        final long marked = group.loop.log().originOf(groupId);
+        final long own = marked != 0 ? marked : group.published.get(PublishedStatus.Figure.LOG_ORIGIN);
+        return own != 0 ? own == origin : group.loop.log().open(groupId).log().lastIndex() == 0;
+    }
+
+    @Override
+    public OptionalLong dissolvedOrigin(final int groupId) {
+        final SharedLog log = loopOf(groupId).log();
+        return log.isDissolved(groupId) ? OptionalLong.of(log.originOf(groupId)) : OptionalLong.empty();
     }
 
     private CompletableFuture<Void> delete(final HostedGroup group) {
@@ -439,7 +476,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         () -> {
                             unclosedRemovals--;
                             unlist(group);
-                            CloseHelper.closeAll(group::deleteState, () -> closeMachine(group));
+                            deleteMachine(group);
                         },
                         worker);
         return CompletableFuture.allOf(closed, deleted);
@@ -459,6 +496,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         for (final Total total : Total.values()) {
             removedTotals[total.ordinal()] += total.of(group);
         }
+    }
+
+    private void deleteMachine(final HostedGroup group) {
+        CloseHelper.closeAll(group::deleteState, () -> closeMachine(group));
     }
 
     private void closeMachine(final HostedGroup group) {

@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.NodeStatus;
@@ -49,6 +50,18 @@ public final class HostedGroup {
         return parts.status().get(Figure.ROLE) == Role.LEADER.ordinal();
     }
 
+    /** Returns null also for a replica that is no member, because no client needs it. */
+    @Nullable
+    Impairment impairment() {
+        final Replica running = isRunning ? replica : null;
+        return running == null
+                        || published
+                                .membership()
+                                .contains(running.parts().config().nodeId())
+                ? published.impairment()
+                : null;
+    }
+
     /** A replica that is no member does not count: it waits to be added or removed. */
     static boolean lacksLeader(final ReplicaParts parts) {
         return parts.status().get(Figure.LEADER_ID) == 0
@@ -95,6 +108,7 @@ public final class HostedGroup {
     }
 
     void onFailed(final Throwable error) {
+        published.onFailed();
         failure = error;
     }
 

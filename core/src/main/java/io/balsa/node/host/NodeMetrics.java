@@ -4,6 +4,7 @@ import io.balsa.apply.ApplyThread;
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
+import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
@@ -21,6 +22,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -96,6 +98,13 @@ final class NodeMetrics {
                 "Groups that this host leads, and that reject writes because disks are full or broken.",
                 groups,
                 parts -> parts.status().rejectsWrites());
+        final Supplier<Stream<Impairment>> impairments =
+                () -> groups.all().flatMap(group -> Stream.ofNullable(group.impairment()));
+        gauge(
+                "balsa_groups_impaired",
+                "Replicas on this host that cannot serve; the status names the causes.",
+                () -> impairments.get().count());
+        addImpairments(impairments);
         count(
                 "balsa_groups_state_differs",
                 "Groups in which the state of another member differs from that of this host.",
@@ -174,6 +183,14 @@ final class NodeMetrics {
                 "1 while this leader rejects writes, because its own disk or the disks of a majority are full or"
                         + " broken.",
                 () -> status.rejectsWrites() ? 1 : 0);
+        addImpairments(() -> Stream.ofNullable(status.impairment()));
+    }
+
+    private void addImpairments(final Supplier<Stream<Impairment>> current) {
+        gauge(
+                "balsa_impaired_seconds",
+                "Time for which a replica has been unable to serve, 0 if it can; on a host, the longest such time.",
+                () -> current.get().mapToLong(Impairment::durationMs).max().orElse(0) / 1e3);
     }
 
     private void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {

@@ -83,8 +83,13 @@ final class RemoteAdmin implements HostDesk {
         return switch (call.operation()) {
             case LIST -> CompletableFuture.completedFuture(list(call, maxBytes));
             case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
-            case JOIN -> forEach(call, groupId -> groups.join(groupId, memberIds));
-            case REMOVE -> forEach(call, groups::remove);
+            case JOIN -> forEach(call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId)));
+            case REMOVE ->
+                forEach(
+                        call,
+                        groupId -> call.origins().isEmpty()
+                                ? groups.remove(groupId)
+                                : groups.dissolve(groupId, call.originOf(groupId)));
             case DISCARD -> forEach(call, groupId -> groups.remove(groupId, group -> checkUnused(group, call)));
             case LEAD -> onReplica(call, parts -> lead(parts, call.toId()));
             case REPLACE -> onReplica(call, parts -> replace(parts, call, memberIds));
@@ -118,7 +123,8 @@ final class RemoteAdmin implements HostDesk {
                 IntStream.of(members.learners()).boxed().toList(),
                 members.isJoint(),
                 IntStream.of(group.firstMembers().voters()).boxed().toList(),
-                group.isRunning() ? "" : problemOf(group));
+                group.isRunning() ? "" : problemOf(group),
+                status.impairment());
     }
 
     private static CompletableFuture<Answer> forEach(
@@ -131,7 +137,7 @@ final class RemoteAdmin implements HostDesk {
 
     /**
      * Checks that a replica has not become a voter since the caller's survey. For that, it must have stored a later entry. Also waits for the
-     * entries that the replica can still apply, because one of them may split off a group that counts on this host.
+     * entries that the replica can still apply, because one of them may hand this host the state of a child.
      */
     private static void checkUnused(final HostedGroup group, final HostCall call) {
         final Replica replica = group.replica();

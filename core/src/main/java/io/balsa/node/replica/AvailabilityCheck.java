@@ -6,6 +6,7 @@ import io.balsa.network.Feature;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.ApplyLag;
+import io.balsa.node.replica.leadership.Fitness;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.leadership.ImpairedLeader;
@@ -17,6 +18,7 @@ import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.status.PublishedStatus;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,9 @@ final class AvailabilityCheck {
     private final StrandedReads strandedReads;
     private final ImpairedLeader impairedLeader;
     private final ApplyLag applyLag;
+    private final Fitness fitness;
+    private final PublishedStatus status;
+    private final IntPredicate hasRoom;
     private final StuckCommits stuckCommits;
     private final MissingLeader missingLeader;
     private final @Nullable LaterMembers laterMembers;
@@ -74,11 +79,18 @@ final class AvailabilityCheck {
         // A host with an empty disk has no groups, so it cannot found one again by accident.
         laterMembers = host.hasGroups() ? null : new LaterMembers(config, raft, host.addresses()::nodeIds, isConnected);
         preferredLeader = new PreferredLeader(config, stallTicks, isFit);
-        applyLag = new ApplyLag(
+        fitness = new Fitness(
                 config,
+                raft.status(),
                 apply,
-                isFit.and(peerId -> !features.isBlockedBy(peerId, Feature.LAG_REPORTS)),
-                parts.reports()::tellLagging);
+                parts.log(),
+                parts.reports()::tellLagging,
+                host.clock().nanoTime());
+        status = parts.status();
+        status.onFitness(fitness.cause(), fitness.sinceNs());
+        hasRoom = peerId -> isFit.test(peerId) && !features.isBlockedBy(peerId, Feature.IMPAIRMENT_REPORTS);
+        applyLag = new ApplyLag(
+                config, apply, isFit.and(peerId -> !features.isBlockedBy(peerId, Feature.LAG_REPORTS)), fitness);
     }
 
     /** Returns the maximum number of ticks that a healthy cluster needs to elect a leader that can commit. */
@@ -102,7 +114,12 @@ final class AvailabilityCheck {
                 || rejectsWrites();
     }
 
-    void tick() {
+    /** See {@link Fitness#quietTicks}. */
+    long quietTicks() {
+        return fitness.quietTicks();
+    }
+
+    void tick(final long nowNs) {
         if (laterMembers != null) {
             laterMembers.tick();
         }
@@ -111,11 +128,17 @@ final class AvailabilityCheck {
             gracefulStop.tick(handOver);
         }
         stuckCommits.tick(handOver);
+        fitness.tick(nowNs, requests.isDiskFull(), stuckCommits.isStuck());
+        status.onFitness(fitness.cause(), fitness.sinceNs());
         applyLag.tick(handOver);
         // Members of an older release do not report whether they hang too. That is the same problem as with full disks.
         final boolean takesNoWrites =
-                requests.isDiskFull() || (applyLag.isHanging() && !features.isAllowed(Feature.LAG_REPORTS));
-        impairedLeader.tick(handOver, takesNoWrites, apply.isAwaitingRestore());
+                requests.isDiskFull() || (fitness.isHanging() && !features.isAllowed(Feature.LAG_REPORTS));
+        impairedLeader.tick(
+                handOver,
+                takesNoWrites,
+                apply.isAwaitingRestore(),
+                takesNoWrites && raft.isLeader() && handOver.hasSuccessor(hasRoom));
         preferredLeader.tick(handOver);
         missingLeader.tick(raft);
         requests.refuseWrites(stuckCommits.isStuck());

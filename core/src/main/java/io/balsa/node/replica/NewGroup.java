@@ -1,26 +1,26 @@
 package io.balsa.node.replica;
 
-import io.balsa.apply.ChildGroup;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
-import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
-import io.balsa.statemachine.StateHash;
+import io.balsa.log.state.ReplicaState;
+import io.balsa.node.replica.peers.Descent;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that a split adds to this host.
+ * A replica that a split or an invitation adds to this host.
  *
- * @param mayHaveExisted whether this host may have carried out the split before, see {@link PastSplits}
- * @param start null if the parent has skipped the split by a snapshot, so that the new replica must get its state from its leader
+ * @param mayHaveExisted whether this host may have had the replica before, see {@link PastSplits}
+ * @param start null after an invitation, so that the new replica must get its state from its leader
  */
 public record NewGroup(
-        int parentId,
-        ChildGroup child,
+        int groupId,
+        Descent descent,
+        Membership firstMembers,
         boolean mayHaveExisted,
         @Nullable Start start) {
     /**
@@ -35,54 +35,67 @@ public record NewGroup(
     /** What the host finds under the id of the new group. */
     public enum Place {
         FREE,
-        /** The host has or had the group, and leaves it alone. */
+        /** The host has or had the group's state, and leaves it alone. */
         SETTLED,
-        /** A join has overtaken the split. Its empty replica has a needless loss mark, and may wait for a leader forever. */
-        JOINED,
+        /** A join or an invitation has overtaken the split, and its replica has no state yet. */
+        EMPTY,
+        /** The host has removed such a replica. */
+        REMOVED,
         /** Another group has the id. */
         TAKEN
     }
 
-    /** Returns the origin of the new log. It is equal on all hosts, and distinguishes this group from any other with its id. */
-    private Origin origin() {
-        return new Origin(StateHash.mix(StateHash.mix(StateHash.SEED, parentId), child.index()) | 1, child.index(), 1);
-    }
-
-    public Membership firstMembers() {
-        return Membership.ofVoters(
-                child.memberIds().stream().mapToInt(Integer::intValue).toArray());
-    }
-
     public Place placeIn(final SharedLog log) {
-        final int groupId = child.groupId();
-        if (!log.contains(groupId) && !log.isRemoved(groupId)) {
+        final long origin = log.originOf(groupId);
+        final boolean isOwn = origin == descent.origin().number();
+        if (log.isRemoved(groupId)) {
+            if (isOwn) {
+                return log.lostIndexOf(groupId) >= descent.index() ? Place.SETTLED : Place.REMOVED;
+            }
+            // If the removed group runs elsewhere, it would take an empty replica for its member.
+            return log.isDissolved(groupId) || (origin != 0 && start != null) ? Place.FREE : Place.REMOVED;
+        }
+        if (!log.contains(groupId)) {
             return Place.FREE;
         }
-        // A replica with a loss mark cannot lead, so its group never depends on its copy of the first state.
-        if (mayHaveExisted || log.originOf(groupId) == origin().number()) {
-            return Place.SETTLED;
-        }
-        if (log.isRemoved(groupId)) {
-            // The removed group would take an empty replica for its member, although that has forgotten its entries.
-            return start != null || log.originOf(groupId) == 0 ? Place.FREE : Place.TAKEN;
-        }
         final ReplicaStorage found = log.open(groupId);
-        final boolean isEmpty = found.log().lastIndex() == 0 && log.originOf(groupId) == 0;
-        final boolean hasJoined = found.state().mustCatchUpTo() != 0
-                && Membership.ofVoters(found.firstMembers()).equals(firstMembers());
-        return isEmpty && hasJoined ? Place.JOINED : Place.TAKEN;
+        if (found.log().lastIndex() > 0) {
+            return isOwn ? Place.SETTLED : Place.TAKEN;
+        }
+        final boolean hasJoined = origin == 0
+                && log.lostIndexOf(groupId) != 0
+                && Membership.ofVoters(found.firstMembers()).equals(firstMembers);
+        return isOwn || hasJoined ? Place.EMPTY : Place.TAKEN;
+    }
+
+    /** Returns whether an {@linkplain Place#EMPTY empty} replica has a loss mark although this host has lost nothing. */
+    public boolean clearsMarkIn(final SharedLog log) {
+        return !mayHaveExisted && log.originOf(groupId) == 0;
     }
 
     /** Adds the group to the log, in one record. */
     public ReplicaStorage storeIn(final SharedLog log) {
         final ReplicaStorage storage = log.create(
-                child.groupId(),
-                firstMembers().voters(),
-                start == null ? 0 : child.index(),
-                start == null ? 0 : start.term());
-        storage.state().writeOrigin(new OriginMark(origin(), start == null));
+                groupId, firstMembers.voters(), start == null ? 0 : descent.index(), start == null ? 0 : start.term());
+        // Without an origin, the replica is like a joined one, whose mark a later invitation may clear.
+        if (start != null || !mayHaveExisted || log.originOf(groupId) != 0) {
+            storage.state().writeOrigin(new OriginMark(descent.origin(), start == null));
+        }
         // This also clears the mark of a tombstone, whose entries belonged to another log.
         storage.state().writeLoss(mayHaveExisted ? 1 : 0);
         return storage;
+    }
+
+    /** Updates the marks of an empty replica. They must be durable before the first snapshot, which a restart would load. */
+    public void adoptIn(final SharedLog log) {
+        final ReplicaState state = log.open(groupId).state();
+        if (clearsMarkIn(log)) {
+            state.writeLoss(0);
+            PastSplits.clear(log.identity().nodeId(), state);
+        }
+        if (start != null && start.term() > state.term()) {
+            state.store(start.term(), 0);
+        }
+        state.writeOrigin(new OriginMark(descent.origin(), true));
     }
 }

@@ -4,10 +4,15 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.log.state.ReplicaState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 
 /**
- * The index up to which this host may have carried out the splits of a group, perhaps on a disk that it has lost. It may have voted in
- * their children. The index is durable, because a replica may reach such a split long after its own recovery, and after a restart.
+ * Two durable indexes about the splits of a group. They are stored among the indexes of the peers, under ids that no peer has.
+ *
+ * <p>Up to the first, this host may have had children on a disk that it has lost, and may have voted in them. It cannot have forgotten a
+ * later child. So a new replica of such a child needs no loss mark. The group's tombstone keeps this index.
+ *
+ * <p>Up to the second, all splits are complete. A replica that applies one again must not wait for members that have left since.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -15,16 +20,22 @@ final class PastSplits {
     /** Covers all splits, until a replica that has joined or has lost entries knows what is committed. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
+    private static final int COMPLETE_ID = 0;
+
     private final RaftStatus raft;
     private final ReplicaState state;
     private final int nodeId;
     private long untilIndex;
+    private long completeIndex;
 
     PastSplits(final int nodeId, final RaftStatus raft, final ReplicaState state) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.state = state;
-        untilIndex = state.readPeers(damaged -> {}).getOrDefault(nodeId, 0L);
+        final Map<Integer, Long> stored = state.readPeers(damaged -> {});
+        untilIndex = stored.getOrDefault(nodeId, 0L);
+        // Older releases have only the first index, and raise it with each split.
+        completeIndex = stored.getOrDefault(COMPLETE_ID, untilIndex == UNKNOWN ? 0 : untilIndex);
         if (raft.lastIndex() == 0 && !raft.membership().contains(nodeId)) {
             store(UNKNOWN);
         }
@@ -48,19 +59,35 @@ final class PastSplits {
         return splitIndex <= untilIndex;
     }
 
-    /** Adds a split whose child is durable. */
-    void add(final long splitIndex) {
-        store(Math.max(untilIndex, splitIndex));
+    boolean isComplete(final long splitIndex) {
+        return splitIndex <= completeIndex;
+    }
+
+    void onComplete(final long splitIndex) {
+        if (splitIndex > completeIndex) {
+            completeIndex = splitIndex;
+            write(state, COMPLETE_ID, completeIndex);
+        }
+    }
+
+    /** Records that a stopped replica has lost nothing. */
+    static void clear(final int nodeId, final ReplicaState state) {
+        write(state, nodeId, 0);
     }
 
     private void store(final long index) {
         if (index != untilIndex) {
             untilIndex = index;
-            try {
-                state.writePeer(nodeId, index, true);
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            write(state, COMPLETE_ID, completeIndex);
+            write(state, nodeId, index);
+        }
+    }
+
+    private static void write(final ReplicaState state, final int id, final long index) {
+        try {
+            state.writePeer(id, index, true);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

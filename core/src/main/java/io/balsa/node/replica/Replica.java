@@ -30,9 +30,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -146,8 +144,9 @@ public final class Replica {
     }
 
     /** Lets the group split. Called before the first turn. */
-    public ReplicaSplits allowSplits(final Function<NewGroup, CompletableFuture<Void>> host) {
-        splits = new ReplicaSplits(parts, host);
+    public ReplicaSplits allowSplits(final SplitHost host) {
+        splits = new ReplicaSplits(parts, output, host);
+        parts.dispatcher().reportSplits(splits);
         return splits;
     }
 
@@ -227,7 +226,7 @@ public final class Replica {
         for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
             raft.tick();
         }
-        availability.tick();
+        availability.tick(nowNs);
         parts.status()
                 .tick(nowNs, raft.status().leaderCommitIndex(), apply.appliedIndex(), availability.rejectsWrites());
         if (routine == null) {

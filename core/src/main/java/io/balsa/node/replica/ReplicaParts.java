@@ -73,6 +73,7 @@ public final class ReplicaParts {
 
     private @Nullable PeerCodecs codecs;
     private @Nullable ReplicaLinks links;
+    private @Nullable PeerDispatcher dispatcher;
 
     /** The tick of the loop that the core has reached. */
     private long coreTick;
@@ -217,7 +218,7 @@ public final class ReplicaParts {
 
     /** Creates the handler for the messages of other members. */
     public FrameHandler newDispatcher(final AnnouncementHandler addresses, final NetworkCounters networkCounters) {
-        final PeerDispatcher dispatcher = new PeerDispatcher(
+        dispatcher = new PeerDispatcher(
                 raft,
                 peerOrigins,
                 log,
@@ -237,6 +238,10 @@ public final class ReplicaParts {
             dispatcher.storeNoPayloads();
         }
         return dispatcher;
+    }
+
+    PeerDispatcher dispatcher() {
+        return Objects.requireNonNull(dispatcher);
     }
 
     /** Called after the core has received a membership from an entry or a snapshot. */

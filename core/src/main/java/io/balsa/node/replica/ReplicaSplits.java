@@ -4,44 +4,51 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
 import io.balsa.consensus.Raft;
-import io.balsa.node.events.NodeEvents;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
+import io.balsa.node.replica.peers.Descent;
+import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.node.replica.peers.ReplicaLinks;
+import io.balsa.node.replica.peers.SplitHandler;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
-import io.balsa.statemachine.ApplyException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the host create the groups that split off from this replica, see {@link Splits}.
+ * Carries out the splits of a replica, see {@link io.balsa.apply.Splits} and {@link OpenSplit}. In the child of a split, it also begins the
+ * first election, and invites the members that lack the state.
  *
  * <p>A new group has the membership of its parent at the split, with its learners, and joint if that one is. A host that became a member of
  * the parent later discards the handed state.
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class ReplicaSplits {
+public final class ReplicaSplits implements SplitHandler {
     private final ReplicaParts parts;
-    private final Function<NewGroup, CompletableFuture<Void>> host;
+    private final PeerPublisher peers;
+    private final ReplicaLinks links;
+    private final SplitHost host;
     private final PastSplits past;
-    /** The request that the host is working on. */
-    private @Nullable CompletableFuture<Void> creation;
 
-    private int retryTicks;
+    private @Nullable OpenSplit open;
+    private int askTicks;
     private int campaignTicks;
 
-    /** @param host creates a group, unless the host has or had it; the future completes when the group is durable */
-    ReplicaSplits(final ReplicaParts parts, final Function<NewGroup, CompletableFuture<Void>> host) {
+    ReplicaSplits(final ReplicaParts parts, final PeerPublisher peers, final SplitHost host) {
         this.parts = parts;
+        this.peers = peers;
         this.host = host;
+        links = Objects.requireNonNull(parts.links());
+        links.inviteWith(this::invitationFor);
         past = new PastSplits(
                 parts.config().nodeId(), parts.raft().status(), parts.recovery().state());
         parts.apply().splits().allow(parts.groupId());
         if (parts.log().lastIndex() == 0 && parts.origin().awaitedNumber() != 0) {
-            // Two members that have skipped a split must not elect each other, and start the group without its state.
+            // Two invited members must not elect each other, and start the group without its state.
             parts.raft().onCommittedElsewhere(1);
         }
     }
@@ -49,7 +56,7 @@ public final class ReplicaSplits {
     /** Starts a replica that a split has just created. Beside the parent's leader, it asks for votes until the other hosts have the group. */
     public void startAsChild(final NewGroup split, final SnapshotReader firstSnapshot) {
         parts.snapshots().load(firstSnapshot);
-        // In a later term, a joined replica that this one replaces may have confirmed a lease.
+        // In a later term, an empty replica that this one replaces may have confirmed a lease.
         if (!split.mayHaveExisted() && parts.raft().term() == parts.log().baseTerm()) {
             parts.raft().onFirstStart();
         }
@@ -63,7 +70,10 @@ public final class ReplicaSplits {
     }
 
     void tick() {
-        retryTicks = Math.max(0, retryTicks - 1);
+        askTicks--;
+        if (open != null) {
+            open.tick();
+        }
         final Raft raft = parts.raft();
         if (campaignTicks > 0 && !parts.apply().isAwaitingRestore()) {
             campaignTicks = raft.term() > parts.log().baseTerm() ? 0 : campaignTicks - 1;
@@ -71,91 +81,125 @@ public final class ReplicaSplits {
                 raft.campaign();
             }
         }
+        for (int slot = 0; slot < raft.membership().memberCount(); slot++) {
+            links.checkMember(raft.membership().memberAt(slot));
+        }
+    }
+
+    private @Nullable Invitation invitationFor(final int peerId) {
+        final Raft raft = parts.raft();
+        final boolean isNeeded = (raft.isLeader() || raft.leaderId() == 0)
+                && raft.membership().contains(peerId)
+                && !raft.origins().sharesCommittedOrigin(peerId);
+        final Descent descent = isNeeded ? Descent.of(parts.origin().get()) : null;
+        return descent == null
+                ? null
+                : new Invitation(parts.groupId(), descent, Membership.ofVoters(parts.firstMembers()), raft.isLeader());
     }
 
     int doWork() {
         past.update();
         final ApplyAgent apply = parts.apply();
-        if (!apply.isAtHand() || retryTicks > 0) {
-            return 0;
-        }
-        final ChildGroup listed = apply.splits().unsettled();
-        if (listed != null) {
-            return tryCreate(listed, null) ? 1 : 0;
-        }
-        final Split split = apply.splits().awaited();
+        final Split split = apply.isAtHand() ? apply.splits().awaited() : null;
         if (split == null) {
             return 0;
         }
+        final long index = apply.appliedIndex();
         if (apply.exceptions().isInDoubt()) {
             // The new group would keep a wrong state. So ask the other members now, not after further entries.
-            apply.exceptions().continueTo(apply.appliedIndex());
+            apply.exceptions().continueTo(index);
             return 0;
         }
-        final ChildGroup child = new ChildGroup(
-                split.groupId(),
-                apply.appliedIndex(),
-                IntStream.of(parts.raft().membership().members()).boxed().toList());
-        return tryCreate(child, split) ? 1 : 0;
-    }
-
-    /** Starts or continues the creation of a group. Returns whether it has ended. */
-    private boolean tryCreate(final ChildGroup child, final @Nullable Split split) {
-        final int nodeId = parts.config().nodeId();
-        if (child.memberIds().contains(nodeId) && (split != null || !isFromBackup(child))) {
-            final CompletableFuture<Void> asked = creation == null ? ask(child, split) : creation;
-            creation = asked;
-            if (!asked.isDone()) {
-                return false;
-            }
-            creation = null;
-            try {
-                asked.join();
-            } catch (final CompletionException e) {
-                onFailure(child, split, Objects.requireNonNull(e.getCause()));
-                return false;
-            }
-            past.add(child.index());
+        // A later member was added by a leader that had completed the split.
+        final Membership members = parts.raft().membership();
+        if (members.contains(parts.config().nodeId())
+                && !past.isComplete(index)
+                && !proceed(split, new Descent(parts.groupId(), index))) {
+            return 0;
         }
-        parts.apply().splits().onSettled(child);
-        return true;
+        open = null;
+        past.onComplete(index);
+        apply.splits()
+                .onSettled(new ChildGroup(
+                        split.groupId(),
+                        index,
+                        IntStream.of(members.members()).boxed().toList()));
+        return 1;
     }
 
-    /** A restored log begins, and gets its origin, after the splits of the old cluster. The restore has placed their groups anew. */
-    private boolean isFromBackup(final ChildGroup child) {
-        return creation == null
-                && child.index()
-                        <= parts.recovery().state().readOrigin().origin().index();
+    /** Returns whether the split is complete. */
+    private boolean proceed(final Split split, final Descent descent) {
+        final OpenSplit current = open == null ? begin(split, descent) : open;
+        open = current;
+        if (host.hasCommitted(split.groupId(), descent)) {
+            current.onReport(parts.config().nodeId(), Stage.COMPLETE);
+        }
+        for (final int peerId : links.peerIds()) {
+            // An older release neither reports nor waits.
+            if (parts.features().isBlockedBy(peerId, Feature.SPLIT_REPORTS)) {
+                current.onReport(peerId, Stage.STORED);
+            }
+        }
+        final Stage before = current.stage();
+        final boolean isComplete = current.proceed();
+        if (askTicks <= 0 || current.stage() != before) {
+            askTicks = parts.raft().status().config().heartbeatTicks();
+            for (final int peerId : links.peerIds()) {
+                peers.sendSplitStatus(peerId, split.groupId(), descent.index(), current.stage(), !isComplete);
+            }
+        }
+        return isComplete;
     }
 
-    private CompletableFuture<Void> ask(final ChildGroup child, final @Nullable Split split) {
-        final CompletableFuture<Void> asked = host.apply(new NewGroup(
-                parts.groupId(),
-                child,
-                past.mayInclude(child.index()),
-                split == null ? null : startOf(split, child.index())));
-        final CompletableFuture<Void> unused =
-                asked.whenComplete((none, error) -> parts.schedule().wakeUp());
-        return asked;
+    private OpenSplit begin(final Split split, final Descent descent) {
+        final Raft raft = parts.raft();
+        final boolean isFirst = raft.isLeader() && parts.apply().appliedTerm() == raft.term();
+        if (isFirst) {
+            // The round of a read tells the followers of the commit before the next heartbeat.
+            raft.requestRead();
+            parts.schedule().wakeUp();
+        }
+        askTicks = 0;
+        return new OpenSplit(
+                split,
+                descent.index(),
+                raft.status(),
+                past.mayInclude(descent.index()),
+                !isFirst && raft.membership().memberCount() + links.peerIds().length > 1,
+                () -> store(split, descent));
     }
 
-    private NewGroup.Start startOf(final Split split, final long index) {
+    private CompletableFuture<Void> store(final Split split, final Descent descent) {
+        final Membership members = parts.raft().membership();
         final SnapshotHead head = parts.recovery()
                 .snapshots()
-                .nextHead(index, parts.apply().appliedTerm(), parts.raft().membership());
-        return new NewGroup.Start(head.term(), parts.raft().isLeader(), directory -> parts.snapshots()
-                .writeChild(split, head, directory));
+                .nextHead(descent.index(), parts.apply().appliedTerm(), members);
+        final CompletableFuture<Void> stored = host.store(new NewGroup(
+                split.groupId(),
+                descent,
+                Membership.ofVoters(members.members()),
+                past.mayInclude(descent.index()),
+                new NewGroup.Start(head.term(), parts.raft().isLeader(), directory -> parts.snapshots()
+                        .writeChild(split, head, directory))));
+        final CompletableFuture<Void> unused =
+                stored.whenComplete((none, error) -> parts.schedule().wakeUp());
+        return stored;
     }
 
-    private void onFailure(final ChildGroup child, final @Nullable Split split, final Throwable cause) {
-        if (split != null && split.isTaken()) {
-            // The handed state can be written only once. A restart applies the command again.
-            throw new ApplyException(
-                    "a split could not create its group: newGroup=" + child.groupId() + ", index=" + child.index()
-                            + ", cause=" + cause,
-                    cause);
+    @Override
+    public void onSplitStatus(
+            final int from, final int childId, final long index, final Stage stage, final boolean isQuestion) {
+        Stage own = Stage.OPEN;
+        if (open != null && open.index == index) {
+            open.onReport(from, stage);
+            own = open.stage();
+        } else if (past.isComplete(index)
+                || index <= parts.snapshots().newestIndex()
+                || index < parts.apply().appliedIndex()) {
+            own = host.has(childId) ? Stage.COMPLETE : Stage.GONE;
         }
-        NodeEvents.splitWaits(parts.config().nodeId(), child.groupId(), cause);
-        retryTicks = parts.raft().status().config().electionTicks();
+        if (isQuestion) {
+            peers.sendSplitStatus(from, childId, index, own, false);
+        }
     }
 }

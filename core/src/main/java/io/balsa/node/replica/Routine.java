@@ -169,9 +169,7 @@ public final class Routine {
             return false;
         }
         idleIndex = raft.commitIndex();
-        reportTicks = isOn
-                ? Math.min(reportTicks, parts.reports().untilDueTicks())
-                : parts.reports().quietTicks();
+        reportTicks = isOn ? Math.min(reportTicks, parts.reports().untilDueTicks()) : quietTicks();
         final long timerMs = clock.untilTimerMs();
         // The current millisecond may be almost over, so it does not count.
         final long timerNs = TimeUnit.MILLISECONDS.toNanos(Math.min(timerMs, LONGEST_TIMER_WAIT_MS) - 1);
@@ -185,8 +183,13 @@ public final class Routine {
         }
         // The router wakes a candidate when a link opens, or when its election may begin.
         return raft.role() == Role.PRE_CANDIDATE && links.holdsElectionBack()
-                ? NEVER
-                : Math.min(rest.quietTicks(), parts.reports().quietTicks());
+                ? availability.quietTicks()
+                : Math.min(rest.quietTicks(), quietTicks());
+    }
+
+    /** Returns the ticks until the next report of any kind. */
+    private long quietTicks() {
+        return Math.min(parts.reports().quietTicks(), availability.quietTicks());
     }
 
     /** Returns whether the applied entries have left no work. */
@@ -196,7 +199,6 @@ public final class Routine {
                 && apply.appliedIndex() == raft.commitIndex()
                 && !apply.isBackPressured()
                 && !apply.needsTicks()
-                && apply.splits().unsettled() == null
                 && !apply.exceptions().isInDoubt();
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.node.status;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
@@ -15,6 +16,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,9 +51,12 @@ public final class PublishedStatus {
     private final AtomicLongArray figures = new AtomicLongArray(Figure.values().length);
     private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
     private volatile Supplier<List<Member>> addresses = List::of;
+    private volatile Supplier<@Nullable Impairment> shared = () -> null;
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
+    private volatile Impairment.@Nullable Cause cause;
+    private volatile long impairedSinceNs;
     private volatile @Nullable ReplicaLog log;
 
     /** @param clock clock of the duty cycle */
@@ -80,6 +85,31 @@ public final class PublishedStatus {
 
     public boolean rejectsWrites() {
         return rejectsWrites;
+    }
+
+    public @Nullable Impairment impairment() {
+        final Impairment.Cause current = cause;
+        return current == null
+                ? shared.get()
+                : new Impairment(current, TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - impairedSinceNs));
+    }
+
+    /** @param newCause null if the replica can serve */
+    public void onFitness(final Impairment.@Nullable Cause newCause, final long sinceNs) {
+        if (newCause != cause) {
+            // A reader that has seen a cause must not get the time of its end.
+            impairedSinceNs = newCause == null ? impairedSinceNs : sinceNs;
+            cause = newCause;
+        }
+    }
+
+    public void onFailed() {
+        onFitness(Impairment.Cause.FAILED, clock.nanoTime());
+    }
+
+    /** @param ofLoop returns what keeps all replicas of the loop from serving. A resting replica does not notice that by itself */
+    public void share(final Supplier<@Nullable Impairment> ofLoop) {
+        shared = ofLoop;
     }
 
     public Membership membership() {

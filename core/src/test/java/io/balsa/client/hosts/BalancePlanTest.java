@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,12 +19,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs plans on a model of the hosts. The name of a case contains its seed. */
 class BalancePlanTest {
     private final Map<Integer, Integer> zones = new TreeMap<>();
     private final List<Group> groups = new ArrayList<>();
+    private final Map<Integer, Impairment> impairments = new TreeMap<>();
     private int moves;
 
     static IntStream seeds() {
@@ -99,6 +102,29 @@ class BalancePlanTest {
                         "group 0: no other host can take the voter of host 1; add a host");
     }
 
+    @ParameterizedTest
+    @EnumSource(Impairment.Cause.class)
+    void shouldTakeAllLeadersFromAnImpairedHost(final Impairment.Cause cause) {
+        IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
+        IntStream.range(0, 6).forEach(id -> groups.add(new Group(List.of(1, 2, 3))));
+        impairments.put(1, new Impairment(cause, 5));
+
+        settle(Set.of(), true);
+
+        assertThat(zones.keySet()).map(this::leaders).containsExactly(0L, 3L, 3L);
+    }
+
+    @Test
+    void shouldMoveNoVoterToAFullDisk() {
+        IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
+        IntStream.range(0, 9).forEach(id -> groups.add(new Group(List.of(id == 0 ? 1 : 2))));
+        impairments.put(1, new Impairment(Impairment.Cause.FULL_DISK, 5));
+
+        settle(Set.of(), true);
+
+        assertThat(zones.keySet()).map(this::voters).containsExactly(1L, 4L, 4L);
+    }
+
     private void scatter(final Random random, final int zoneCount) {
         IntStream.rangeClosed(1, 6 + random.nextInt(6))
                 .forEach(id -> zones.put(id, zoneCount == 0 ? 0 : 1 + random.nextInt(zoneCount)));
@@ -163,7 +189,19 @@ class BalancePlanTest {
 
         ReplicaReport report(final int id, final int host) {
             return new ReplicaReport(
-                    id, host, leaderId, 1, 0, 0, 0, List.copyOf(voters), List.of(), false, List.of(), "");
+                    id,
+                    host,
+                    leaderId,
+                    1,
+                    0,
+                    0,
+                    0,
+                    List.copyOf(voters),
+                    List.of(),
+                    false,
+                    List.of(),
+                    "",
+                    impairments.get(host));
         }
 
         /** Returns false if a host would refuse the call. */

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class LogRewritesTest {
@@ -128,6 +130,26 @@ class LogRewritesTest {
             repair(found);
             assertThat(countWhole(found, history)).isEqualTo(1);
         });
+    }
+
+    @Test
+    void shouldDoubtAllGroupsAndTombstonesOnceAfterARepair() {
+        writeGroups();
+        try (TestLog log = new TestLog(disk)) {
+            log.shared.remove(1, () -> {});
+            assertThat(IntStream.of(0, 1)).map(log.shared::forgottenIndexOf).doesNotContain(Long.MAX_VALUE);
+        }
+        final HostLayout layout = HostLayout.read(disk, ROOT);
+        LogRewrites.repair(layout, 0, new StoredLog(layout, 0, bytes -> {}), SIZES, bytes -> {});
+
+        try (TestLog log = new TestLog(disk)) {
+            layout.afterRepair(log.shared::onRepaired);
+        }
+
+        try (TestLog log = new TestLog(disk)) {
+            assertThat(IntStream.of(0, 1)).map(log.shared::forgottenIndexOf).containsOnly(Long.MAX_VALUE);
+            layout.afterRepair(Assertions::fail);
+        }
     }
 
     /** Checks that each group is unchanged, or is marked and has a part of a log that it once had. */

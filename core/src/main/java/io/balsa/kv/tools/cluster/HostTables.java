@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import io.balsa.kv.tools.TextTable;
 import java.util.ArrayList;
@@ -56,11 +57,29 @@ record HostTables(HostSurvey survey) {
         byProblem.entrySet().stream()
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
                 .limit(SHOWN_GROUPS)
-                .forEach(entry -> lines.add(some(entry.getValue()) + ": " + oneLine(entry.getKey())));
+                .forEach(entry -> lines.add(
+                        some(entry.getValue()) + ": " + oneLine(entry.getKey()) + duration(entry.getValue())));
         if (!byProblem.isEmpty()) {
             lines.add("For all of them, run: cluster hosts groups --unhealthy");
         }
         return lines;
+    }
+
+    private String duration(final List<Integer> groupIds) {
+        final long seconds = groupIds.stream().mapToLong(this::impairedMs).max().orElse(0) / 1000;
+        return seconds == 0 ? "" : " (for " + seconds + " s)";
+    }
+
+    /** Returns the longest time for which a member has been unable to serve. */
+    private long impairedMs(final int groupId) {
+        final List<ReplicaReport> replicas =
+                Objects.requireNonNull(survey.groups().get(groupId));
+        return replicas.stream()
+                .filter(replica -> replicas.get(0).hasMember(replica.hostId()))
+                .flatMap(replica -> Stream.ofNullable(replica.impairment()))
+                .mapToLong(Impairment::durationMs)
+                .max()
+                .orElse(0);
     }
 
     private static String some(final List<Integer> groupIds) {
@@ -81,7 +100,7 @@ record HostTables(HostSurvey survey) {
                         first.term(),
                         first.commitIndex(),
                         maxLag(replicas),
-                        oneLine(survey.problemOf(id))));
+                        oneLine(survey.problemOf(id)) + duration(List.of(id))));
             }
         });
         return table.lines();
@@ -155,6 +174,7 @@ record HostTables(HostSurvey survey) {
                     .put("term", first.term())
                     .put("commitIndex", first.commitIndex())
                     .put("maxLag", maxLag(replicas))
+                    .put("impairedMs", impairedMs(id))
                     .put("problem", survey.problemOf(id));
             first.voters().forEach(group.putArray("voters")::add);
             first.learners().forEach(group.putArray("learners")::add);

@@ -1,6 +1,7 @@
 package io.balsa.node.replica.leadership;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -8,74 +9,60 @@ import io.balsa.node.events.NodeEvents;
 import java.util.function.IntPredicate;
 
 /**
- * Keeps the leadership away from a node whose state machine <em>lags</em>: it hangs, or committed entries wait long for the apply thread.
- * Such a node still stores entries and votes, so Raft cannot tell it from a healthy one.
+ * Hands the leadership over if this leader does not apply its entries.
  *
- * <p>A lagging node tells the other members. It can still win an election. As leader, it hands over if its state machine hangs, or if it
+ * <p>An {@linkplain Fitness impaired} node can still win an election. It hands over if its state machine hangs, if a split pauses it, or if it
  * is slow to apply the entries of earlier leaders. A leader that is only slow with its own entries stays, and slows its clients down.
  *
- * <p>The successor must not lag, and a node reports its lag after half the time at which it would hand over. So a state machine that is
+ * <p>The successor must be fit, and a node reports its lag after half the time at which it would hand over. So a state machine that is
  * slow on all nodes causes no election. The leader must know this before it asks, because even a failed transfer ends its lease.
  *
  * <p>Threading: the consensus duty cycle.
  */
 public final class ApplyLag {
-    /** Time for which the entries of earlier leaders may wait on a new leader, in election timeouts. */
-    private static final int PATIENCE = 5;
 
     private final int nodeId;
     private final int electionTicks;
-    private final int heartbeatTicks;
+
     private final long stallTicks;
     private final ApplyAgent apply;
     private final IntPredicate isSuccessor;
-    private final Runnable tellLagging;
-    private long laggingTicks;
+    private final Fitness fitness;
+
     private boolean isLogged;
     private int askedId;
     private int restTicks;
 
-    /** @param isSuccessor returns whether a peer is connected, and known not to lag */
+    /** @param isSuccessor returns whether a peer is connected, and known to be fit */
     public ApplyLag(
-            final NodeConfig config,
-            final ApplyAgent apply,
-            final IntPredicate isSuccessor,
-            final Runnable tellLagging) {
+            final NodeConfig config, final ApplyAgent apply, final IntPredicate isSuccessor, final Fitness fitness) {
         nodeId = config.nodeId();
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        heartbeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
+
         stallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
         this.apply = apply;
         this.isSuccessor = isSuccessor;
-        this.tellLagging = tellLagging;
+        this.fitness = fitness;
         askedId = nodeId;
-    }
-
-    /** Returns whether a turn of the apply thread, or all open late answers, have exceeded {@code apply.stall.ms}. */
-    public boolean isHanging() {
-        return apply.hangingTicks() > stallTicks;
     }
 
     /** Handles a tick. */
     public void tick(final HandOver handOver) {
         final Raft raft = handOver.raft();
-        final int patienceTicks = PATIENCE * electionTicks;
+        final int patienceTicks = Fitness.PATIENCE * electionTicks;
         restTicks = raft.isLeader() ? Math.max(0, restTicks - 1) : 0;
-        if (apply.hangingTicks() <= stallTicks / 2 && apply.behindTicks() <= Math.min(patienceTicks, stallTicks) / 2) {
-            laggingTicks = 0;
-            isLogged = false;
-            return;
-        }
-        if (laggingTicks++ % heartbeatTicks == 0) {
-            tellLagging.run();
-        }
-        final boolean isLate = apply.behindTicks() > patienceTicks && isInEarlierTerm(raft);
-        final boolean shouldLeave = raft.isLeader() && (isLate || isHanging());
-        if (!isLogged && (shouldLeave || isHanging() || apply.behindTicks() > stallTicks)) {
+        final boolean isSlow = fitness.cause() == Impairment.Cause.SLOW_STATE_MACHINE;
+        final boolean isLate = raft.isLeader() && apply.behindTicks() > patienceTicks && isInEarlierTerm(raft);
+        isLogged &= isSlow;
+        if (isSlow && !isLogged && (isLate || fitness.isHanging() || apply.behindTicks() > stallTicks)) {
             isLogged = true;
             NodeEvents.lagging(nodeId, apply.appliedIndex(), raft.commitIndex());
         }
-        if (shouldLeave && restTicks == 0 && raft.status().transferTargetId() == 0) {
+        final boolean isPaused = fitness.cause() == Impairment.Cause.SPLIT && fitness.ticks() > patienceTicks;
+        if ((isLate || isPaused || fitness.isHanging())
+                && raft.isLeader()
+                && restTicks == 0
+                && raft.status().transferTargetId() == 0) {
             askNext(handOver);
         }
     }

@@ -21,7 +21,7 @@ public final class HandOver {
         PREFERENCE,
         /** An operator has named the next leader. */
         OPERATOR,
-        /** This node's disk is full, its state machine lags, or the node is loading a snapshot. */
+        /** This node cannot serve, see {@link Fitness}. */
         IMPAIRED,
         /** A majority cannot store this leader's last entries. The successor takes over without them. */
         STUCK_COMMITS,
@@ -36,7 +36,7 @@ public final class HandOver {
     private final IntPredicate isLagging;
     private Reason running = Reason.PREFERENCE;
 
-    /** @param isLagging returns whether the state machine of a peer {@linkplain ApplyLag lags}; such a peer is the last choice */
+    /** @param isLagging returns whether a peer reports that it is {@linkplain Fitness impaired}; such a peer is the last choice */
     public HandOver(final Raft raft, final IntPredicate isLagging) {
         this.raft = raft;
         this.isLagging = isLagging;
@@ -88,6 +88,11 @@ public final class HandOver {
     /** Returns whether another member can become leader. */
     public boolean hasSuccessor() {
         return nextAfter(0, ALL) != 0;
+    }
+
+    /** Returns whether another member that passes a test can become leader. */
+    public boolean hasSuccessor(final IntPredicate test) {
+        return nextIn(0, slotsWhere(test)) != 0;
     }
 
     /**

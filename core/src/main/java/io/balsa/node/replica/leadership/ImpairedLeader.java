@@ -6,13 +6,13 @@ import io.balsa.consensus.Raft;
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
  * because its disk is full, or it is loading a received snapshot. For a slow state machine, see {@link ApplyLag}.
  *
- * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
- * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
+ * <p>The leader asks the voters in turn, the {@linkplain Fitness fit} ones first. A voter may notice its own full disk only as leader, and
+ * older releases do not report it. The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
  *
  * <p>This node may also become leader again by an ordinary election, without a transfer. That does not show that the other disks are full.
  * So after the first such election, the node starts a new transfer at once. After each further election it waits longer, because the other
- * nodes may be unable to win an election.
+ * nodes may be unable to win an election. The same short waits apply when a voter is known to be fit.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
  * leader cannot conclude that the other disks are full too. Its first wait is therefore short. Each time the leadership returns, the node
@@ -41,6 +41,7 @@ public final class ImpairedLeader {
     private int askedId;
     private int restTicks;
     private boolean wasLeading;
+    private boolean hadFitSuccessor;
 
     /**
      * Creates the instance for one node.
@@ -60,15 +61,19 @@ public final class ImpairedLeader {
      *
      * @param isFull whether this node has rejected the last write because of its disk
      * @param isLoading whether this node is still loading its state
+     * @param hasFitSuccessor whether this node leads, and another voter is known to be fit
      */
-    public void tick(final HandOver handOver, final boolean isFull, final boolean isLoading) {
+    public void tick(
+            final HandOver handOver, final boolean isFull, final boolean isLoading, final boolean hasFitSuccessor) {
         final Raft raft = handOver.raft();
         final boolean hasLostOffice = wasLeading && !raft.isLeader();
         final boolean isElected =
                 !wasLeading && raft.isLeader() && !raft.status().campaignedByTransfer();
         wasLeading = raft.isLeader();
         restTicks = Math.max(restTicks - 1, -1);
-        if (isElected) {
+        final boolean hasNewSuccessor = hasFitSuccessor && !hadFitSuccessor;
+        hadFitSuccessor = hasFitSuccessor;
+        if (isElected || (hasNewSuccessor && restTicks > ticksBetween)) {
             restTicks = Math.min(restTicks, electedRestTicks);
             electedRestTicks = Math.min(Math.max(2 * electedRestTicks, ticksBetween), LONG_REST * ticksBetween);
         }

@@ -50,7 +50,7 @@ public final class PreferredLeader {
      * Reads the priorities from the node's settings.
      *
      * @param stallTicks number of ticks after which a leader with a blocked disk steps down, 0 for no limit
-     * @param isFit returns whether a node is connected, and its state machine does not {@linkplain ApplyLag lag}
+     * @param isFit returns whether a node is connected, and not {@linkplain Fitness impaired}
      */
     public PreferredLeader(final NodeConfig config, final int stallTicks, final IntPredicate isFit) {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);

@@ -36,6 +36,6 @@ public interface IndexReportHandler {
      */
     default void onZone(final int from, final int zone) {}
 
-    /** Receives the report that the state machine of a peer is behind or hangs. The peer repeats it as long as that lasts. */
+    /** Receives the report that a peer cannot serve. The peer repeats it as long as that lasts. */
     default void onLagging(final int from) {}
 }

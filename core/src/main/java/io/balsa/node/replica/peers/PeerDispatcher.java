@@ -22,6 +22,7 @@ import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPartDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPullDecoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestDecoder;
+import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
@@ -66,6 +67,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final PeerCodecs codecs;
 
     private @Nullable ExceptionCountHandler exceptionCounts;
+    private @Nullable SplitHandler splits;
     private boolean letsLearnersRejoin;
 
     /**
@@ -137,6 +139,11 @@ public final class PeerDispatcher implements FrameHandler {
         appends.compareStamps(stamps);
     }
 
+    /** Sets the receiver for reports about splits. Called before the first message. */
+    public void reportSplits(final SplitHandler handler) {
+        splits = handler;
+    }
+
     /** Turns on {@link Raft#onRejoinRequest}. */
     public void letLearnersRejoin() {
         letsLearnersRejoin = true;
@@ -203,7 +210,9 @@ public final class PeerDispatcher implements FrameHandler {
             final FrameChecksum checksum) {
         final int templateId = PeerMessage.templateId(buffer, offset);
         final int block = offset + PeerMessage.BLOCK_OFFSET;
-        if (templateId == HostBeatDecoder.TEMPLATE_ID || templateId == LinkDecoder.TEMPLATE_ID) {
+        if (templateId == HostBeatDecoder.TEMPLATE_ID
+                || templateId == LinkDecoder.TEMPLATE_ID
+                || GroupNotices.isNotice(templateId)) {
             // The peer is a host with many groups, and this node is not.
             return null;
         }
@@ -238,6 +247,7 @@ public final class PeerDispatcher implements FrameHandler {
                 raft.rest().onWake(from);
                 yield null;
             }
+            case SplitStatusDecoder.TEMPLATE_ID -> onSplitStatus(from, buffer, block);
             case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
             case ExceptionCountDecoder.TEMPLATE_ID -> onExceptionCount(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
@@ -251,6 +261,21 @@ public final class PeerDispatcher implements FrameHandler {
             case SnapshotEndedDecoder.TEMPLATE_ID -> snapshots.onEnded(from, buffer, block);
             default -> throw new AssertionError("unchecked template: templateId=" + templateId);
         };
+    }
+
+    private @Nullable String onSplitStatus(final int from, final DirectBuffer buffer, final int block) {
+        final SplitStatusDecoder message =
+                new SplitStatusDecoder().wrap(buffer, block, SplitStatusDecoder.BLOCK_LENGTH, 0);
+        final SplitHandler.Stage[] stages = SplitHandler.Stage.values();
+        if (PeerMessage.isOutOfRange(message.childId(), message.index(), message.stage())
+                || message.stage() >= stages.length) {
+            return "number out of range";
+        }
+        if (splits != null) {
+            splits.onSplitStatus(
+                    from, message.childId(), message.index(), stages[message.stage()], message.question() != 0);
+        }
+        return null;
     }
 
     private @Nullable String onAppendReply(final int from, final DirectBuffer buffer, final int block) {

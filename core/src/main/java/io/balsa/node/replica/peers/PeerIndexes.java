@@ -58,7 +58,7 @@ public final class PeerIndexes implements Agent {
         this.nodeId = nodeId;
         this.state = state;
         known = state.readPeers(damaged -> NodeEvents.memoryDamaged(nodeId, damaged)).entrySet().stream()
-                .filter(peer -> peer.getKey() != nodeId)
+                .filter(peer -> peer.getKey() > 0 && peer.getKey() != nodeId)
                 .map(peer -> new HeldIndex(peer.getKey(), peer.getValue()))
                 .toArray(HeldIndex[]::new);
     }

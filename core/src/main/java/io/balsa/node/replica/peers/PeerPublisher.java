@@ -11,6 +11,7 @@ import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestEncoder;
 import io.balsa.codec.sbe.peer.RestEncoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestEncoder;
+import io.balsa.codec.sbe.peer.SplitStatusEncoder;
 import io.balsa.codec.sbe.peer.StateHashEncoder;
 import io.balsa.codec.sbe.peer.TimeoutNowEncoder;
 import io.balsa.codec.sbe.peer.VoteReplyEncoder;
@@ -323,6 +324,24 @@ public class PeerPublisher {
     /** See {@link IndexReportHandler#onLagging}. Sends nothing to a peer of an older release. */
     void sendLagging(final int peerId) {
         sender.begin(groupId, LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
+        sender.send(transport, peerId);
+    }
+
+    /** See {@link SplitHandler#onSplitStatus}. If the message is lost, the question is repeated. */
+    public void sendSplitStatus(
+            final int peerId,
+            final int childId,
+            final long index,
+            final SplitHandler.Stage stage,
+            final boolean isQuestion) {
+        new SplitStatusEncoder()
+                .wrap(
+                        sender.begin(groupId, SplitStatusEncoder.TEMPLATE_ID, SplitStatusEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .childId(childId)
+                .index(index)
+                .stage(stage.ordinal())
+                .question(isQuestion ? 1 : 0);
         sender.send(transport, peerId);
     }
 

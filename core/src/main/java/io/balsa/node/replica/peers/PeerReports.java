@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
- * <p>A node also reports while its state machine lags, see {@link io.balsa.node.replica.leadership.ApplyLag}.
+ * <p>A node also reports while it cannot serve, see {@link io.balsa.node.replica.leadership.Fitness}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -216,7 +216,7 @@ public final class PeerReports implements IndexReportHandler {
         return commandVersionOf(peerId) == WITNESS;
     }
 
-    /** Tells the connected peers that the state machine of this node lags. */
+    /** Tells the connected peers that this node cannot serve. */
     public void tellLagging() {
         if (peers != null) {
             for (final PeerIndexes.HeldIndex held : indexes.all()) {
@@ -225,7 +225,7 @@ public final class PeerReports implements IndexReportHandler {
         }
     }
 
-    /** Returns whether a peer has reported within the longest election timeout that its state machine lags. */
+    /** Returns whether a peer has reported within the longest election timeout that it cannot serve. */
     public boolean isLagging(final int peerId) {
         final Peer peer = find(peerId);
         return peer != null && ticks < peer.laggingUntilTick;

@@ -3,11 +3,13 @@ package io.balsa.node.replica.peers;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.HostBeatEncoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Shares the connections of a host among the replicas of one loop. It stands between the loop and its transport, in both directions.
  *
  * <p>The router passes each message to the replica of its group, if their {@linkplain ReplicaLinks link} is open. It drops all other
- * messages: they create nothing, and get no answer. No message ever waits for its replica, so a group cannot block a connection.
+ * messages, except the {@link GroupNotices}. No message ever waits for its replica, so a group cannot block a connection.
  *
  * <p>Threading: the loop. Allocates memory only when connections or replicas come and go.
  */
@@ -67,6 +69,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final PeerCodecs codecs = new PeerCodecs();
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
+    private final GroupNotices notices;
     private final int loop;
     private final AnnouncementHandler addresses;
     private final NetworkCounters counters;
@@ -103,6 +106,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         beatNs = beatTicks(config) * tickNs;
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         silenceNs = electionTicks * tickNs;
+        notices = new GroupNotices(this, codecs.sender, silenceNs);
     }
 
     /** Returns the ticks between two beats. The sleep of an idle loop may delay a beat by another quarter of an election timeout. */
@@ -117,6 +121,15 @@ public final class PeerRouter implements FrameHandler, Transport {
         lastRecoveredToken = lastToken;
         tickAtNs = nowNs;
         connections.batchWrites();
+    }
+
+    public GroupNotices notices() {
+        return notices;
+    }
+
+    /** Tells the other hosts that a group is dissolved. */
+    public void onDissolved(final int groupId) {
+        hosts.forEach(host -> host.untoldGroups.addInt(groupId));
     }
 
     public PeerCodecs codecs() {
@@ -200,6 +213,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         try {
             final boolean isLinked = templateId != LinkDecoder.TEMPLATE_ID
                     && templateId != AnnouncementDecoder.TEMPLATE_ID
+                    && !GroupNotices.isNotice(templateId)
                     && tryHear(replica, from, templateId);
             if (isLinked && templateId == VoteRequestDecoder.TEMPLATE_ID && awaitsReport(replica)) {
                 return true;
@@ -287,6 +301,8 @@ public final class PeerRouter implements FrameHandler, Transport {
                                     .loop());
                 case LinkDecoder.TEMPLATE_ID ->
                     fault = onLink(host, replica, codecs.linkIn.wrap(buffer, block, LinkDecoder.BLOCK_LENGTH, 0));
+                case InvitationDecoder.TEMPLATE_ID -> fault = notices.onInvitation(buffer, block);
+                case DissolvedDecoder.TEMPLATE_ID -> notices.onDissolved(buffer, block);
                 case AnnouncementDecoder.TEMPLATE_ID ->
                     fault = PeerDispatcher.onAnnouncement(codecs, addresses, buffer, block);
                 default -> {
@@ -307,7 +323,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         return null;
     }
 
-    private static @Nullable String onLink(
+    private @Nullable String onLink(
             final PeerHost host, final @Nullable ReplicaLinks replica, final LinkDecoder message) {
         final String fault = onBeat(host, message.loop());
         if (fault == null && replica != null) {
@@ -316,6 +332,10 @@ public final class PeerRouter implements FrameHandler, Transport {
             } else {
                 replica.onLink(host, host.pulse(message.loop()), message.senderToken(), message.receiverToken());
             }
+        } else if (fault == null
+                && message.senderToken() != 0
+                && !notices.tryTellDissolved(host.id, message.groupId())) {
+            host.untoldGroups.addInt(message.groupId());
         }
         return fault;
     }
@@ -369,6 +389,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                 replica.owner.markReady();
             }
         }
+        notices.tick(elapsedNs, hosts);
         sinceBeatNs += elapsedNs;
         final boolean isBeatDue = sinceBeatNs >= beatNs;
         sinceBeatNs %= beatNs;
@@ -411,6 +432,11 @@ public final class PeerRouter implements FrameHandler, Transport {
         final ReplicaLinks.Link link = replica == null ? null : replica.find(host.id);
         if ((link != null && link.isTold) || Feature.GROUPS.isBlockedBy(version(host.id))) {
             return true;
+        }
+        if (replica != null) {
+            replica.checkMember(host.id);
+        } else if (!notices.tryTellDissolved(host.id, groupId)) {
+            return false;
         }
         codecs.linkOut
                 .wrap(

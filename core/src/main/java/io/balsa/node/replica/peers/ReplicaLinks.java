@@ -12,6 +12,7 @@ import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Hashing;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,11 @@ public final class ReplicaLinks implements Transport {
 
     long wentFirstInTerm;
 
+    /** When the replica next invites its members, 0 for never; see {@link GroupNotices}. */
+    long invitesAtNs;
+
+    private @Nullable IntFunction<@Nullable Invitation> invitations;
+
     ReplicaLinks(
             final PeerRouter router,
             final int groupId,
@@ -128,6 +134,31 @@ public final class ReplicaLinks implements Transport {
             mask |= slot >= 0 && link.isOpen && (link.pulse == null || !link.pulse.isSilent()) ? 1L << slot : 0;
         }
         return mask;
+    }
+
+    /** Returns the peers whose links are open. */
+    public int[] peerIds() {
+        return links.stream()
+                .filter(link -> link.isOpen)
+                .mapToInt(link -> link.host.id)
+                .toArray();
+    }
+
+    /** @param source returns the invitation for a host, or null if it needs none */
+    public void inviteWith(final IntFunction<@Nullable Invitation> source) {
+        invitations = source;
+    }
+
+    @Nullable
+    Invitation invitationFor(final int peerId) {
+        return invitations == null ? null : invitations.apply(peerId);
+    }
+
+    /** Begins to invite a connected host if it needs that. */
+    public void checkMember(final int peerId) {
+        if (invitesAtNs == 0 && router.isConnected(peerId) && invitationFor(peerId) != null) {
+            router.notices().watch(this);
+        }
     }
 
     /** Returns false if a peer is a {@code RaftNode}, which needs the heartbeats of the group. */
@@ -250,6 +281,7 @@ public final class ReplicaLinks implements Transport {
     @Override
     public void close() {
         links.clear();
+        invitations = null;
         router.remove(this);
     }
 }

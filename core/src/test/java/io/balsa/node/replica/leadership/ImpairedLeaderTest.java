@@ -45,7 +45,7 @@ class ImpairedLeaderTest {
 
     private void tickFull(final int times) {
         for (int i = 0; i < times; i++) {
-            impairedLeader.tick(new HandOver(raft, peerId -> false), true, false);
+            impairedLeader.tick(new HandOver(raft, peerId -> false), true, false, false);
         }
     }
 
@@ -69,6 +69,20 @@ class ImpairedLeaderTest {
         assertThat(raft.status().transferTargetId()).isZero();
         tickFull(1);
         assertThat(raft.status().transferTargetId()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldEndThePauseWhenAnotherVoterIsKnownToHaveRoom() {
+        lead();
+        tickFull(1);
+        raft.stepDown();
+        tickFull(1);
+        lead();
+        tickFull(1);
+
+        impairedLeader.tick(new HandOver(raft, peerId -> peerId == 3), true, false, true);
+
+        assertThat(raft.status().transferTargetId()).isEqualTo(2);
     }
 
     /** No other node has returned the leadership. So their disks may have space. */
@@ -109,11 +123,11 @@ class ImpairedLeaderTest {
         int askedCount = 0;
         for (int time = 0; time < 12; time++) {
             lead();
-            preferred.tick(new HandOver(raft, peerId -> false), true, false);
+            preferred.tick(new HandOver(raft, peerId -> false), true, false, false);
             askedCount += raft.status().transferTargetId() == 0 ? 0 : 1;
             raft.stepDown();
             for (int tick = 0; tick < 10 * TICKS_BETWEEN; tick++) {
-                preferred.tick(new HandOver(raft, peerId -> false), true, false);
+                preferred.tick(new HandOver(raft, peerId -> false), true, false, false);
             }
         }
 

@@ -1,0 +1,191 @@
+package io.balsa.node.host;
+
+import io.balsa.consensus.RaftStatus;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.NewGroup;
+import io.balsa.node.replica.SplitHost;
+import io.balsa.node.replica.peers.Descent;
+import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.status.PublishedStatus;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Creates the replicas of groups that come from a split: with the state that the parent hands over, or empty after an {@link Invitation}.
+ *
+ * <p>Threading: any loop. Each creation is an operation of {@link Groups}.
+ */
+final class Children implements SplitHost {
+    /** What this host knows about the parent of a child. */
+    private enum Parent {
+        /** It has been on this disk since before the split, perhaps as a tombstone. So this host has not forgotten the child. */
+        INTACT,
+        /** It receives a snapshot from before the split, so it will hand over the state without a second transfer. */
+        APPROACHING,
+        UNKNOWN
+    }
+
+    private final Groups groups;
+    private final GroupFolders folders;
+    private final int nodeId;
+
+    Children(final Groups groups, final GroupFolders folders, final int nodeId) {
+        this.groups = groups;
+        this.folders = folders;
+        this.nodeId = nodeId;
+    }
+
+    @Override
+    public CompletableFuture<Void> store(final NewGroup child) {
+        return groups.inTurn(child.groupId(), () -> place(child));
+    }
+
+    @Override
+    public boolean has(final int groupId) {
+        return groups.find(groupId) != null;
+    }
+
+    @Override
+    public boolean hasCommitted(final int childId, final Descent descent) {
+        final HostedGroup child = groups.find(childId);
+        return child != null
+                && child.published.get(PublishedStatus.Figure.LOG_ORIGIN)
+                        == descent.origin().number()
+                && child.published.get(PublishedStatus.Figure.COMMIT_INDEX) > descent.index();
+    }
+
+    /** Runs on the loop of the child. The sender repeats an invitation that has no effect. */
+    void onInvitation(final Invitation invitation) {
+        final int groupId = invitation.groupId();
+        final Descent descent = invitation.descent();
+        final GroupLoop loop = groups.loopOf(groupId);
+        if (groups.isChanging(groupId)
+                || loop.log().originOf(groupId) == descent.origin().number()) {
+            return;
+        }
+        final CompletableFuture<Void> unused = groups.inTurn(
+                groupId, () -> CompletableFuture.supplyAsync(() -> parentOf(descent), groups.loopOf(descent.parentId()))
+                        .thenComposeAsync(parent -> accept(invitation, parent), loop)
+                        .exceptionallyAsync(
+                                error -> {
+                                    loop.events().enter(groupId);
+                                    NodeEvents.childLeftOut(
+                                            nodeId,
+                                            String.valueOf(GroupOperations.causeOf(error)
+                                                    .getMessage()));
+                                    return null;
+                                },
+                                loop));
+    }
+
+    private Parent parentOf(final Descent descent) {
+        if (groups.loopOf(descent.parentId()).log().forgottenIndexOf(descent.parentId()) >= descent.index()) {
+            return Parent.UNKNOWN;
+        }
+        final HostedGroup parent = groups.find(descent.parentId());
+        if (parent == null || !parent.isRunning()) {
+            return Parent.INTACT;
+        }
+        final RaftStatus raft =
+                Objects.requireNonNull(parent.replica()).parts().raft().status();
+        final long awaitedIndex = raft.leaderId() == 0 ? 0 : raft.pendingSnapshotIndex();
+        return awaitedIndex > raft.commitIndex() && awaitedIndex < descent.index() ? Parent.APPROACHING : Parent.INTACT;
+    }
+
+    private CompletableFuture<Void> accept(final Invitation invitation, final Parent parent) {
+        // A replica with a loss mark is of no use without a leader.
+        return parent == Parent.INTACT || (parent == Parent.UNKNOWN && invitation.isFromLeader())
+                ? place(new NewGroup(
+                        invitation.groupId(),
+                        invitation.descent(),
+                        invitation.firstMembers(),
+                        parent == Parent.UNKNOWN,
+                        null))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Void> place(final NewGroup child) {
+        final GroupLoop loop = groups.loopOf(child.groupId());
+        final CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
+        return switch (child.placeIn(loop.log())) {
+            case FREE -> create(child, loop);
+            case SETTLED -> loop.whenDurable();
+            case EMPTY -> child.start() != null || child.clearsMarkIn(loop.log()) ? adopt(child, loop) : nothing;
+            case REMOVED ->
+                child.start() == null
+                        ? nothing
+                        : refuse(child, "a replica with this id was removed from this host", "join it");
+            case TAKEN ->
+                refuse(
+                        child,
+                        "another group has this id",
+                        "move that group's data to an unused id, and only then remove it from this host");
+        };
+    }
+
+    private static CompletableFuture<Void> refuse(final NewGroup child, final String reason, final String advice) {
+        return CompletableFuture.failedFuture(new IllegalStateException(reason + ": groupId=" + child.groupId()
+                + ", parent=" + child.descent().parentId() + ", index="
+                + child.descent().index() + "; " + advice));
+    }
+
+    private CompletableFuture<Void> create(final NewGroup child, final GroupLoop loop) {
+        final int groupId = child.groupId();
+        final SharedLog log = loop.log();
+        groups.checkRoom(loop, groupId);
+        // Unless the host has lost the replica, a folder holds only the remains of an interrupted split.
+        return (child.mayHaveExisted() ? folders.setAside(groupId) : folders.delete(groupId))
+                .thenCompose(none -> write(child, log))
+                .thenCompose(none -> groups.add(
+                        groups.newGroup(groupId, child.firstMembers()),
+                        child.start() == null ? null : child,
+                        () -> child.storeIn(log)))
+                // If the group is stored and only fails to start, its state is safe.
+                .exceptionallyComposeAsync(
+                        error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
+                        loop);
+    }
+
+    /** Writes the first snapshot, if there is one. A failure leaves no files. */
+    private CompletableFuture<Void> write(final NewGroup child, final SharedLog log) {
+        final NewGroup.Start start = child.start();
+        return start == null
+                ? CompletableFuture.completedFuture(null)
+                : start.write().apply(log.directoryOf(child.groupId())).exceptionallyCompose(error -> folders.delete(
+                                child.groupId())
+                        .thenCompose(none -> CompletableFuture.failedFuture(error)));
+    }
+
+    /** Starts an empty replica again as the child. It keeps its term and its vote. */
+    private CompletableFuture<Void> adopt(final NewGroup child, final GroupLoop loop) {
+        final HostedGroup group = Objects.requireNonNull(groups.find(child.groupId()));
+        if (!group.isRunning()) {
+            return refuse(child, "the empty replica has failed", "restart the host");
+        }
+        final SharedLog log = loop.log();
+        final NewGroup.Start start = child.start();
+        groups.checkRoom(loop, group.id);
+        final CompletableFuture<Void> cleared = groups.suspend(group)
+                .thenCompose(none -> folders.delete(group.id))
+                .thenComposeAsync(
+                        none -> {
+                            child.adoptIn(log);
+                            return loop.whenDurable();
+                        },
+                        loop);
+        final CompletableFuture<Void> written = cleared.thenCompose(none -> write(child, log));
+        return written.handle((none, error) -> error == null ? start : null)
+                .thenComposeAsync(
+                        first -> {
+                            if (first != null) {
+                                log.open(group.id)
+                                        .log()
+                                        .tryReset(child.descent().index(), first.term());
+                            }
+                            return groups.resume(group, first == null ? null : child);
+                        },
+                        loop)
+                .thenCompose(none -> written);
+    }
+}

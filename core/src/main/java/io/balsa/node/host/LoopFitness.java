@@ -1,0 +1,47 @@
+package io.balsa.node.host;
+
+import io.balsa.client.Impairment;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What keeps all replicas of a loop from serving: a full disk, or a call that blocks the loop. They get no tick in which they could notice it.
+ *
+ * <p>Threading: the loop ticks, and any thread may read.
+ */
+final class LoopFitness implements Supplier<@Nullable Impairment> {
+    private final NanoClock clock;
+    private final BlockedCalls calls;
+    private final long limitNs;
+
+    private volatile boolean isFull;
+    private volatile long fullSinceNs;
+
+    /** @param limitNs time for which a call may block the loop */
+    LoopFitness(final NanoClock clock, final BlockedCalls calls, final long limitNs) {
+        this.clock = clock;
+        this.calls = calls;
+        this.limitNs = limitNs;
+    }
+
+    void tick(final long nowNs, final boolean hasRoom) {
+        if (isFull == hasRoom) {
+            fullSinceNs = nowNs;
+            isFull = !hasRoom;
+        }
+    }
+
+    @Override
+    public @Nullable Impairment get() {
+        final long blockedNs = calls.blockedNs();
+        if (blockedNs > limitNs) {
+            return new Impairment(Impairment.Cause.SLOW_STATE_MACHINE, TimeUnit.NANOSECONDS.toMillis(blockedNs));
+        }
+        return isFull
+                ? new Impairment(
+                        Impairment.Cause.FULL_DISK, TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - fullSinceNs))
+                : null;
+    }
+}

@@ -1,0 +1,137 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.Split;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Role;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.quorum.JointQuorum;
+import io.balsa.consensus.quorum.VoteResult;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.peers.SplitHandler.Stage;
+import io.balsa.statemachine.ApplyException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A split in which this replica waits. It decides when the host stores the child, and when the parent continues.
+ *
+ * <p><b>The parent continues only when a majority has stored the child's state.</b> Until then, its log is the second copy of that state.
+ * If it continued earlier, a follower could skip the split by a snapshot, or be removed, and one disk would have the only copy.
+ *
+ * <p>A replica that may be late first asks the others. If the split is long complete, the child may have moved or may have been removed.
+ * The replica then stores nothing, and a child that needs this host sends an invitation.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class OpenSplit {
+    /** Time for which a replica that could not write the child waits for the others, in election timeouts. */
+    private static final int PATIENCE = 25;
+
+    final long index;
+    private final int childId;
+    private final RaftStatus raft;
+    private final boolean mayHaveExisted;
+    private final Supplier<CompletableFuture<Void>> store;
+    private final Split split;
+
+    /** The highest stage that a member has reported. */
+    private Stage heard = Stage.OPEN;
+    /** One bit for the slot of each member that has stored the child. */
+    private long storedMask;
+
+    private @Nullable CompletableFuture<Void> storing;
+    private @Nullable Throwable failure;
+    private boolean isStored;
+    private int waitTicks;
+
+    /**
+     * @param asksFirst whether to wait for an answer before storing the child
+     * @param store begins to store the child
+     */
+    OpenSplit(
+            final Split split,
+            final long index,
+            final RaftStatus raft,
+            final boolean mayHaveExisted,
+            final boolean asksFirst,
+            final Supplier<CompletableFuture<Void>> store) {
+        this.split = split;
+        this.index = index;
+        this.raft = raft;
+        this.mayHaveExisted = mayHaveExisted;
+        this.store = store;
+        childId = split.groupId();
+        waitTicks = asksFirst ? raft.config().electionTicks() : 0;
+    }
+
+    Stage stage() {
+        return isStored ? Stage.STORED : Stage.OPEN;
+    }
+
+    void onReport(final int memberId, final Stage stage) {
+        heard = stage.compareTo(heard) > 0 ? stage : heard;
+        final int slot = raft.membership().slotOf(memberId);
+        if (slot >= 0) {
+            storedMask = stage == Stage.OPEN ? storedMask & ~(1L << slot) : storedMask | 1L << slot;
+        }
+        // Another follower may be just as late as this one.
+        if (failure == null && (stage != Stage.OPEN || memberId == raft.leaderId() || raft.role() == Role.LEADER)) {
+            waitTicks = 0;
+        }
+    }
+
+    void tick() {
+        waitTicks = Math.max(0, waitTicks - 1);
+    }
+
+    /** Takes the next step. Returns whether the parent may give up the handed state. */
+    boolean proceed() {
+        if (storing != null && !tryEnd(storing)) {
+            return false;
+        }
+        final boolean isComplete = heard.compareTo(Stage.COMPLETE) >= 0
+                || JointQuorum.vote(raft.membership(), storedMask, 0) == VoteResult.WON;
+        final boolean isUnwanted = heard == Stage.GONE || (heard == Stage.COMPLETE && mayHaveExisted);
+        if (isComplete && (isStored || isUnwanted || failure != null)) {
+            return true;
+        }
+        if (failure != null && split.isTaken() && (waitTicks == 0 || isNeeded())) {
+            // The handed state can be written only once. A restart applies the command again.
+            throw new ApplyException(
+                    "a split could not create its group: newGroup=" + childId + ", index=" + index + ", cause="
+                            + failure,
+                    failure);
+        }
+        if (!isStored && waitTicks == 0) {
+            failure = null;
+            storing = store.get();
+        }
+        return false;
+    }
+
+    /** Returns whether the others are no majority. */
+    private boolean isNeeded() {
+        final Membership members = raft.membership();
+        return JointQuorum.vote(members, ~(1L << members.slotOf(raft.config().nodeId())), 0) != VoteResult.WON;
+    }
+
+    private boolean tryEnd(final CompletableFuture<Void> attempt) {
+        if (!attempt.isDone()) {
+            return false;
+        }
+        storing = null;
+        try {
+            attempt.join();
+            isStored = true;
+            onReport(raft.config().nodeId(), Stage.STORED);
+        } catch (final CompletionException e) {
+            failure = Objects.requireNonNull(e.getCause());
+            NodeEvents.splitWaits(raft.config().nodeId(), childId, failure);
+            waitTicks = (split.isTaken() ? PATIENCE : 1) * raft.config().electionTicks();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,167 @@
+package io.balsa.node.replica.leadership;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.client.Impairment.Cause;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.log.ReplicaLog;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures whether this replica can serve; see {@link io.balsa.client.Impairment}. An impaired replica may still store entries and vote, so
+ * Raft cannot tell it from a fit one. So it tells the other members, and they prefer another successor.
+ *
+ * <p>Splits and catch-ups are normal. They count only when they last longer than an election timeout.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class Fitness {
+    /** Time for which a leader that is behind or paused keeps its role, in election timeouts. It is impaired after half of it at the latest. */
+    static final int PATIENCE = 5;
+
+    private final RaftStatus raft;
+    private final ApplyAgent apply;
+    private final ReplicaLog log;
+    private final Runnable tellPeers;
+    private final int electionTicks;
+    private final int commandBytes;
+    private final long stallTicks;
+    private final long tickNs;
+
+    private @Nullable Cause cause;
+    private boolean isImpaired;
+    private long sinceNs;
+    private long nowNs;
+    private long toldAtNs;
+    private long appliedIndex;
+
+    // Checked once per election timeout.
+    private long checkedAtNs;
+    private long awaitedIndex;
+    private boolean isBehindLeader;
+    private boolean isStateFull;
+
+    public Fitness(
+            final NodeConfig config,
+            final RaftStatus raft,
+            final ApplyAgent apply,
+            final ReplicaLog log,
+            final Runnable tellPeers,
+            final long startNs) {
+        this.raft = raft;
+        this.apply = apply;
+        this.log = log;
+        this.tellPeers = tellPeers;
+        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
+        stallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
+        tickNs = LeadershipNotice.tickNs(config);
+        sinceNs = startNs;
+        toldAtNs = startNs - electionTicks * tickNs;
+        checkedAtNs = startNs;
+        isImpaired = !raft.mayVote();
+        cause = isImpaired ? Cause.REJOIN : null;
+    }
+
+    /**
+     * Handles a tick.
+     *
+     * @param rejectsWrites whether the disk still has no room for a write that this replica has rejected
+     * @param isStuck see {@link StuckCommits#isStuck}
+     */
+    public void tick(final long tickAtNs, final boolean rejectsWrites, final boolean isStuck) {
+        nowNs = tickAtNs;
+        checkLeaderAndState();
+        final Cause found = find(rejectsWrites, isStuck);
+        // A row of short pauses is not one long pause.
+        if (cause == null || (isPause(found) && apply.appliedIndex() != appliedIndex)) {
+            sinceNs = found == Cause.SLOW_STATE_MACHINE
+                    ? nowNs - tickNs * Math.max(apply.hangingTicks(), apply.behindTicks())
+                    : nowNs;
+        }
+        cause = found;
+        appliedIndex = apply.appliedIndex();
+        isImpaired = found != null && (!(isPause(found) || found == Cause.CATCH_UP) || ticks() > electionTicks);
+        if (isImpaired
+                && isHiddenFromPeers()
+                && nowNs - toldAtNs >= raft.config().heartbeatTicks() * tickNs) {
+            toldAtNs = nowNs;
+            tellPeers.run();
+        }
+    }
+
+    private void checkLeaderAndState() {
+        final boolean isDue = nowNs - checkedAtNs >= electionTicks * tickNs;
+
+        if (isDue) {
+            checkedAtNs = nowNs;
+            isBehindLeader = raft.commitIndex() < awaitedIndex;
+            awaitedIndex = raft.leaderCommitIndex();
+        }
+        isBehindLeader &= raft.commitIndex() < raft.leaderCommitIndex();
+        if ((isDue || isStateFull) && apply.diskState() != null && apply.isAtHand()) {
+            isStateFull = apply.isDiskFull();
+        }
+    }
+
+    private @Nullable Cause find(final boolean rejectsWrites, final boolean isStuck) {
+        if (apply.hangingTicks() > stallTicks / 2
+                || apply.behindTicks() > Math.min((long) PATIENCE * electionTicks, stallTicks) / 2) {
+            return Cause.SLOW_STATE_MACHINE;
+        }
+        if (apply.isAtHand() && apply.splits().awaited() != null) {
+            return Cause.SPLIT;
+        }
+        if (rejectsWrites || isStateFull || (!log.whyNoRoom().isEmpty() && !log.canTake(commandBytes))) {
+            return Cause.FULL_DISK;
+        }
+        if (!raft.mayVote()) {
+            return Cause.REJOIN;
+        }
+        if (apply.isAwaitingRestore() || raft.pendingSnapshotIndex() > raft.commitIndex() || isBehindLeader) {
+            return Cause.CATCH_UP;
+        }
+        if (apply.isAtHand() && apply.exceptions().isWaiting()) {
+            return Cause.UNCONFIRMED_EXCEPTION;
+        }
+        return isStuck ? Cause.STUCK_COMMITS : null;
+    }
+
+    private static boolean isPause(final @Nullable Cause found) {
+        return found == Cause.SPLIT || found == Cause.UNCONFIRMED_EXCEPTION;
+    }
+
+    /** A leader sees by itself that a follower lacks entries. */
+    private boolean isHiddenFromPeers() {
+        return cause == Cause.SLOW_STATE_MACHINE
+                || cause == Cause.SPLIT
+                || cause == Cause.FULL_DISK
+                || apply.isAwaitingRestore();
+    }
+
+    /** Returns why the replica cannot serve, or null if it can. */
+    public @Nullable Cause cause() {
+        return isImpaired ? cause : null;
+    }
+
+    /** Returns when the impairment began. */
+    public long sinceNs() {
+        return sinceNs;
+    }
+
+    /** Returns the duration of the impairment. */
+    long ticks() {
+        return (nowNs - sinceNs) / tickNs;
+    }
+
+    /** Returns whether a turn of the apply thread, or all open late answers, have exceeded {@code apply.stall.ms}. */
+    public boolean isHanging() {
+        return apply.hangingTicks() > stallTicks;
+    }
+
+    /** Returns through how many ticks the replica may sleep. Only a tick repeats the report, and sees the end of a cause. */
+    public long quietTicks() {
+        return cause == null ? Long.MAX_VALUE : cause == Cause.FULL_DISK || !raft.mayVote() ? electionTicks : 0;
+    }
+}

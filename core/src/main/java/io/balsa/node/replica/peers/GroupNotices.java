@@ -1,0 +1,150 @@
+package io.balsa.node.replica.peers;
+
+import io.balsa.codec.sbe.peer.DissolvedDecoder;
+import io.balsa.codec.sbe.peer.DissolvedEncoder;
+import io.balsa.codec.sbe.peer.InvitationDecoder;
+import io.balsa.codec.sbe.peer.InvitationEncoder;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.Transport;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the two messages that create or delete a replica on another host: an {@link Invitation}, and the notice that a group
+ * is <em>dissolved</em>, which means removed from all hosts for good.
+ *
+ * <p>Threading: the loop.
+ */
+public final class GroupNotices {
+    /** The groups of this host. */
+    public interface Handler {
+        void onInvitation(Invitation invitation);
+
+        /** @param origin number of the origin of the group's log, 0 if it had none */
+        void onDissolved(int groupId, long origin);
+
+        /** Returns that number if the group is dissolved. */
+        OptionalLong dissolvedOrigin(int groupId);
+    }
+
+    private static final int INVITERS_PER_TICK = 64;
+
+    /** The replicas that a member may lack, in the order of their next invitation. */
+    private final Queue<ReplicaLinks> inviters = new ArrayDeque<>();
+
+    private final Transport transport;
+    private final MessageSender sender;
+    private final long pauseNs;
+
+    private @Nullable Handler handler;
+    private long nowNs;
+
+    /** @param pauseNs time before each invitation. A member that applies the split meanwhile needs none */
+    GroupNotices(final Transport transport, final MessageSender sender, final long pauseNs) {
+        this.transport = transport;
+        this.sender = sender;
+        this.pauseNs = pauseNs;
+    }
+
+    public void connect(final Handler groups) {
+        handler = groups;
+    }
+
+    static boolean isNotice(final int templateId) {
+        return templateId == InvitationDecoder.TEMPLATE_ID || templateId == DissolvedDecoder.TEMPLATE_ID;
+    }
+
+    /** Lets a replica invite its members after a pause, and again until all connected ones have its state. */
+    void watch(final ReplicaLinks replica) {
+        if (replica.invitesAtNs == 0) {
+            replica.invitesAtNs = nowNs + pauseNs;
+            inviters.add(replica);
+        }
+    }
+
+    void tick(final long elapsedNs, final List<PeerHost> hosts) {
+        nowNs += elapsedNs;
+        for (int left = INVITERS_PER_TICK;
+                left > 0 && !inviters.isEmpty() && inviters.element().invitesAtNs <= nowNs;
+                left--) {
+            final ReplicaLinks replica = inviters.remove();
+            replica.invitesAtNs = 0;
+            for (int i = 0; i < hosts.size(); i++) {
+                final Invitation invitation = replica.invitationFor(hosts.get(i).id);
+                if (invitation != null) {
+                    send(hosts.get(i).id, invitation);
+                    watch(replica);
+                }
+            }
+        }
+    }
+
+    private void send(final int peerId, final Invitation invitation) {
+        final InvitationEncoder message = new InvitationEncoder()
+                .wrap(
+                        sender.begin(
+                                invitation.groupId(), InvitationEncoder.TEMPLATE_ID, InvitationEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .parentId(invitation.descent().parentId())
+                .index(invitation.descent().index())
+                .leads(invitation.isFromLeader() ? 1 : 0);
+        final int[] ids = Arrays.copyOf(invitation.firstMembers().voters(), InvitationEncoder.firstMembersLength());
+        for (int i = 0; i < ids.length; i++) {
+            message.firstMembers(i, ids[i]);
+        }
+        sender.send(transport, peerId);
+    }
+
+    /** Tells a peer if a group is dissolved. Returns false if the queue is full. */
+    boolean tryTellDissolved(final int peerId, final int groupId) {
+        final OptionalLong origin =
+                handler == null || groupId < 0 ? OptionalLong.empty() : handler.dissolvedOrigin(groupId);
+        if (origin.isEmpty() || !Feature.GROUP_NOTICES.isIn(transport.version(peerId))) {
+            return true;
+        }
+        new DissolvedEncoder()
+                .wrap(
+                        sender.begin(groupId, DissolvedEncoder.TEMPLATE_ID, DissolvedEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .origin(origin.getAsLong());
+        return sender.send(transport, peerId);
+    }
+
+    /** Returns what is wrong with the message, or null. */
+    @Nullable
+    String onInvitation(final DirectBuffer buffer, final int block) {
+        final InvitationDecoder message =
+                new InvitationDecoder().wrap(buffer, block, InvitationDecoder.BLOCK_LENGTH, 0);
+        final int[] ids = IntStream.range(0, InvitationDecoder.firstMembersLength())
+                .map(message::firstMembers)
+                .filter(id -> id > 0)
+                .distinct()
+                .toArray();
+        if (ids.length == 0 || PeerMessage.isOutOfRange(message.groupId(), message.parentId(), message.index() - 1)) {
+            return "number out of range";
+        }
+        if (handler != null) {
+            handler.onInvitation(new Invitation(
+                    message.groupId(),
+                    new Descent(message.parentId(), message.index()),
+                    Membership.ofVoters(ids),
+                    message.leads() != 0));
+        }
+        return null;
+    }
+
+    void onDissolved(final DirectBuffer buffer, final int block) {
+        final DissolvedDecoder message = new DissolvedDecoder().wrap(buffer, block, DissolvedDecoder.BLOCK_LENGTH, 0);
+        if (handler != null) {
+            handler.onDissolved(message.groupId(), message.origin());
+        }
+    }
+}

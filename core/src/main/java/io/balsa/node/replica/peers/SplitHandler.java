@@ -1,0 +1,19 @@
+package io.balsa.node.replica.peers;
+
+/** Receives how far a split has got on the other members. Threading: the loop. */
+public interface SplitHandler {
+    /** The position of a constant is its code in a message. A later stage replaces an earlier one. */
+    enum Stage {
+        /** The host does not have the child's state. */
+        OPEN,
+        /** The child's state is durable on the host. */
+        STORED,
+        /** A majority has stored the child's state. */
+        COMPLETE,
+        /** The split is complete, but the host has no replica of the child. The child may have been removed. */
+        GONE
+    }
+
+    /** @param isQuestion whether the sender waits for the stage of this replica */
+    void onSplitStatus(int from, int childId, long index, Stage stage, boolean isQuestion);
+}

@@ -1,0 +1,124 @@
+package io.balsa.node;
+
+import static io.balsa.node.CountingMachine.countOf;
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.apply.JournaledMachine;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.GroupClient;
+import io.balsa.client.HostAdmin;
+import io.balsa.disk.FileDisk;
+import io.balsa.node.PurseMachine.Kind;
+import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Base of the tests in which group 0 starts with 100 coins, and splits. */
+abstract class SplittingHosts {
+    @RegisterExtension
+    final CapturedLog events = new CapturedLog("io.balsa.node");
+
+    private final Map<List<Integer>, PurseMachine> purses = new ConcurrentHashMap<>();
+
+    @TempDir
+    Path directory;
+
+    TestHosts hosts;
+    GroupClient client;
+    int snapshotEntries = 100_000;
+    volatile boolean writesParts = true;
+    volatile BiConsumer<Integer, Integer> beforeMachine = (hostId, groupId) -> {};
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(client, hosts);
+        assertThat(purses.values()).noneMatch(purse -> purse.hasOpenPart);
+    }
+
+    void splitWithoutHost3() {
+        hosts.stop(3);
+        await(send(0, Kind.SPLIT, 1));
+        shortenLog(0, 1, 2);
+    }
+
+    boolean mayVote(final int hostId, final int groupId) {
+        return hosts.host(hostId)
+                .find(groupId)
+                .replica()
+                .parts()
+                .raft()
+                .status()
+                .mayVote();
+    }
+
+    /** Sends commands until these hosts have deleted all earlier entries. */
+    void shortenLog(final int groupId, final int... hostIds) {
+        final long index = hosts.leader(groupId).status().lastIndex();
+        Spin.until(() -> countOf(send(groupId, Kind.ADD, 0)) > 0
+                && IntStream.of(hostIds)
+                        .allMatch(id -> hosts.host(id).group(groupId).status().firstIndex() > index + 1));
+    }
+
+    void start(final int hostCount, final boolean isOnDisk) {
+        hosts = new TestHosts(
+                directory,
+                hostCount,
+                (hostId, groupId) -> {
+                    beforeMachine.accept(hostId, groupId);
+                    final PurseMachine purse = new PurseMachine();
+                    purse.writesParts = writesParts;
+                    purses.put(List.of(hostId, groupId), purse);
+                    return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;
+                },
+                config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
+                        .set(NodeSetting.HOST_LOOPS, 2)
+                        .adminUsers("*"));
+        hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
+        client = GroupClient.open(hosts.clientAddresses());
+        await(send(0, Kind.ADD, 100));
+    }
+
+    HostAdmin admin() {
+        return HostAdmin.of(
+                ClientConfig.builder().members(hosts.clientAddresses()).build());
+    }
+
+    /** Stops a host, and empties its disk. */
+    void wipe(final int hostId) {
+        hosts.kill(hostId);
+        IoUtil.delete(directory.resolve("host-" + hostId).toFile(), false);
+    }
+
+    /** Waits until a replica has applied all that its leader has now. */
+    void catchUp(final int hostId, final int groupId) {
+        await(send(groupId, Kind.ADD, 0));
+        final long index = hosts.leader(groupId).status().lastIndex();
+        Spin.until(() -> hosts.host(hostId).find(groupId) != null
+                && hosts.host(hostId).group(groupId).status().appliedIndex() >= index);
+    }
+
+    PurseMachine purse(final int hostId, final int groupId) {
+        return purses.get(List.of(hostId, groupId));
+    }
+
+    CompletableFuture<byte[]> send(final int groupId, final Kind kind, final int number) {
+        return client.group(groupId).commandAsync(PurseMachine.command(kind, number));
+    }
+
+    long coins(final int groupId) {
+        return countOf(client.group(groupId).queryAsync(new byte[1]));
+    }
+}
