@@ -89,6 +89,10 @@ public enum Effect {
     CAME_BACK_TO_A_LEADER,
     /** A group handed a part of its state to a new group. */
     GROUP_SPLIT,
+    /** A step of a balance or a drain replaced a voter. */
+    VOTER_BALANCED,
+    /** A group was removed from all hosts. */
+    GROUP_REMOVED,
     /** An operator repaired the log of many groups. */
     SHARED_LOG_REPAIRED,
     /** A replica was removed from a host, and its group has another one instead. */

@@ -139,7 +139,15 @@ public enum FaultKind {
     /** The state machine of a node has no memory for its next command. The node must stop, and apply the command after its restart. */
     OUT_OF_MEMORY,
     /** A client splits a busy group of the hosts. */
-    SPLIT;
+    SPLIT,
+    /** An operator surveys the hosts, and takes the steps of a balance or of a drain of one host. Other runs may still be under way. */
+    BALANCE,
+    /** An operator joins a group on a host, whether the host is a member or not. */
+    JOIN_GROUP,
+    /** An operator removes the replica of a group from a host, whether the host is a member or not. */
+    REMOVE_REPLICA,
+    /** An operator removes a group from all hosts that run. */
+    REMOVE_GROUP;
 
     /** After these faults, a node no longer has everything that it acknowledged. */
     public static final Set<FaultKind> LOSSES =

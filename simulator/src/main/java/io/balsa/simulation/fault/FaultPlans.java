@@ -20,6 +20,7 @@ import static io.balsa.simulation.Moment.SNAPSHOT_IN_PART;
 import static io.balsa.simulation.Moment.SNAPSHOT_OFFERED;
 import static io.balsa.simulation.Moment.SNAPSHOT_SERVED;
 import static io.balsa.simulation.Moment.VOTE;
+import static io.balsa.simulation.fault.FaultKind.BALANCE;
 import static io.balsa.simulation.fault.FaultKind.BIT_ROT;
 import static io.balsa.simulation.fault.FaultKind.BLACKOUT;
 import static io.balsa.simulation.fault.FaultKind.BLOCKED_COMMAND;
@@ -41,6 +42,7 @@ import static io.balsa.simulation.fault.FaultKind.DROP;
 import static io.balsa.simulation.fault.FaultKind.ECHO;
 import static io.balsa.simulation.fault.FaultKind.GUEST;
 import static io.balsa.simulation.fault.FaultKind.ISOLATE;
+import static io.balsa.simulation.fault.FaultKind.JOIN_GROUP;
 import static io.balsa.simulation.fault.FaultKind.LOST_FILE;
 import static io.balsa.simulation.fault.FaultKind.LOST_SYNC;
 import static io.balsa.simulation.fault.FaultKind.MEMBERSHIP;
@@ -55,6 +57,8 @@ import static io.balsa.simulation.fault.FaultKind.PAUSE;
 import static io.balsa.simulation.fault.FaultKind.READ_ERROR;
 import static io.balsa.simulation.fault.FaultKind.RELOCATE;
 import static io.balsa.simulation.fault.FaultKind.RELOCATE_ALL;
+import static io.balsa.simulation.fault.FaultKind.REMOVE_GROUP;
+import static io.balsa.simulation.fault.FaultKind.REMOVE_REPLICA;
 import static io.balsa.simulation.fault.FaultKind.RENEW;
 import static io.balsa.simulation.fault.FaultKind.REORDER;
 import static io.balsa.simulation.fault.FaultKind.REPEAT;
@@ -463,12 +467,36 @@ public final class FaultPlans {
                     .with(ISOLATE, 0.3)
                     .with(CRASH, 0.2)
                     .withGroups(),
+            reshaping(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),
             new FaultPlan("stories", 0).withStories().withNodes(STORY_NODES));
 
     private FaultPlans() {}
+
+    /** Everything that an operator of hosts can do, in any order, also in the middle of a split. */
+    private static FaultPlan reshaping() {
+        return new FaultPlan("reshape", 8)
+                .with(SPLIT, 1.5)
+                .with(MEMBERSHIP, 0.5)
+                .with(BALANCE, 0.6)
+                .with(JOIN_GROUP, 0.5)
+                .with(JOIN_GROUP, Moment.SPLITTING, 0.5)
+                .with(REMOVE_REPLICA, 0.2)
+                .with(REMOVE_REPLICA, Moment.SPLITTING, 0.1)
+                .with(REMOVE_GROUP, 0.2)
+                .with(REMOVE_GROUP, Moment.SPLITTING, 0.2)
+                .with(WIPE, 0.2)
+                .with(WIPE, Moment.SPLITTING, 0.1)
+                .with(DISK_FULL, 0.2)
+                .with(DISK_FULL, Moment.SPLITTING, 0.2)
+                .with(CRASH, 0.2)
+                .with(CRASH_IN_OPERATION, Moment.SPLITTING, 0.3)
+                .with(ISOLATE, 0.4)
+                .with(BLOCKED_COMMAND, 0.1)
+                .withGroups();
+    }
 
     /** All faults of networks, machines, disks and clients together, while groups move and split. */
     private static FaultPlan groups() {

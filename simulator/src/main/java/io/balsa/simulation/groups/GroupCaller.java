@@ -44,6 +44,7 @@ final class GroupCaller implements ClientProcess {
 
     private final int id;
     private final SimCluster cluster;
+    private final GroupTable groups;
     private final SimRandom random;
     private final int[] owners = new int[RangeMachine.REGISTERS];
     private final Set<Operation> outstanding = new HashSet<>();
@@ -53,7 +54,8 @@ final class GroupCaller implements ClientProcess {
     private boolean isStopped;
     private String lastProblem = "none";
 
-    GroupCaller(final int id, final SimCluster cluster) {
+    GroupCaller(final int id, final SimCluster cluster, final GroupTable groups) {
+        this.groups = groups;
         this.id = id;
         this.cluster = cluster;
         random = cluster.random("group caller", id);
@@ -137,6 +139,12 @@ final class GroupCaller implements ClientProcess {
     }
 
     private void ask(final Kind kind, final int register) {
+        final SimGroup owner = groups.heirOf(owners[register], register);
+        if (owner == null) {
+            unread.remove(register);
+            return;
+        }
+        owners[register] = owner.id();
         final History history = cluster.history();
         final ReadMode mode =
                 kind == Kind.READ && !isStopped ? cluster.settings().readMode(history.nextId()) : ReadMode.LINEARIZABLE;

@@ -37,7 +37,7 @@ final class GroupCalm {
     void check(final List<GroupCaller> callers) {
         callers.forEach(caller -> await(ANSWERS, caller::awaited));
         awaitRest();
-        if (groups.all().stream().allMatch(SimGroup::survivesAHost)) {
+        if (groups.alive().stream().allMatch(SimGroup::survivesAHost)) {
             deadId = 1 + cluster.random("dead host", 0).below(cluster.machines().size());
             cluster.machine(deadId).retire();
             awaitRest();
@@ -54,7 +54,7 @@ final class GroupCalm {
 
     private void awaitRest() {
         await(AGREES, this::disagreement);
-        await(RESTS, () -> groups.all().stream()
+        await(RESTS, () -> groups.alive().stream()
                 .filter(group -> cluster.scheduler().nowNs() - group.checkers().lastMessageNs() < SILENCE_NS)
                 .findFirst()
                 .map(group -> "group=" + group.id() + " still sends messages: " + group.replicas())
@@ -72,6 +72,9 @@ final class GroupCalm {
     }
 
     private @Nullable String problemOf(final SimGroup group) {
+        if (!group.isAlive()) {
+            return group.isRemoved() && group.replicas().stream().anyMatch(SimReplica::exists) ? "was removed" : null;
+        }
         final SimReplica leader = group.leader();
         if (leader == null) {
             return "has no leader";
@@ -92,6 +95,7 @@ final class GroupCalm {
     private static boolean agrees(final SimReplica replica, final SimReplica leader) {
         return replica.isRunning()
                 && replica.raft().mayVote()
+                && replica.view().parts().status().impairment() == null
                 && replica.raft().leaderId() == leader.hostId()
                 && replica.view().appliedIndex() == leader.raft().lastIndex()
                 && replica.view().stateHash() == leader.view().stateHash();

@@ -22,6 +22,7 @@ import io.balsa.statemachine.StateMachine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class GroupCluster implements SimHosts {
     private final GroupTable groups;
     private final GroupOperator operator;
     private final HostLoss loss;
+    private final SimBalance balance;
     private final List<GroupCaller> callers = new ArrayList<>();
     private final Set<SteppedHost> awaitingRestart = new HashSet<>();
     private int splits;
@@ -42,10 +44,11 @@ public final class GroupCluster implements SimHosts {
     public GroupCluster(final SimCluster cluster) {
         this.cluster = cluster;
         groups = new GroupTable(cluster);
-        operator = new GroupOperator(cluster, groups);
         loss = new HostLoss(cluster, groups);
+        operator = new GroupOperator(cluster, groups, loss);
+        balance = new SimBalance(cluster, groups);
         for (int id = 1; id <= CALLERS; id++) {
-            callers.add(new GroupCaller(id, cluster));
+            callers.add(new GroupCaller(id, cluster, groups));
         }
     }
 
@@ -59,6 +62,7 @@ public final class GroupCluster implements SimHosts {
     /** Stops the clients, and checks that all groups recover. The faults must have ended. */
     public void checkCalm() {
         callers.forEach(GroupCaller::stop);
+        balance.stop();
         new GroupCalm(cluster, groups, operator).check(callers);
     }
 
@@ -70,7 +74,12 @@ public final class GroupCluster implements SimHosts {
             final FatalErrorPolicy policy) {
         final IntFunction<StateMachine> states =
                 groupId -> groups.get(groupId).on(machine.nodeId()).newStateMachine(groups);
-        return new Program(() -> new SteppedHost(RaftHost.launch(environment, config, states, policy)), true);
+        final Properties settings = config.toProperties();
+        settings.setProperty("admin.users", "*");
+        return new Program(
+                () -> new SteppedHost(
+                        RaftHost.launch(environment, NodeConfig.fromProperties(settings), states, policy)),
+                true);
     }
 
     @Override
@@ -105,6 +114,10 @@ public final class GroupCluster implements SimHosts {
                 named.addSuppressed(found);
                 throw named;
             }
+        }
+        for (final SimGroup group : groups.all()) {
+            group.look(machine.nodeId());
+            OneDiskChecker.check(group, loss.victimId());
         }
     }
 
@@ -148,18 +161,14 @@ public final class GroupCluster implements SimHosts {
 
     @Override
     public boolean strike(final Fault fault) {
-        final SimGroup group = groups.choose(fault.parameter());
+        final SimGroup group = groups.choose(fault);
         switch (fault.kind()) {
-            case MEMBERSHIP -> {
-                if (!loss.hasStruck()) {
-                    operator.move(group, fault.node());
-                }
-            }
-            case BIT_ROT, WORN_PAGE, LOST_FILE, WIPE -> {
-                if (groups.all().stream().noneMatch(operator::isMoving)) {
-                    loss.strike(fault);
-                }
-            }
+            case MEMBERSHIP -> operator.move(group, fault.node());
+            case BIT_ROT, WORN_PAGE, LOST_FILE, WIPE -> loss.strike(fault);
+            case BALANCE -> balance.start(fault.parameter() % 2 == 0 ? Set.of() : Set.of(fault.node()));
+            case JOIN_GROUP -> operator.join(group, fault.other());
+            case REMOVE_REPLICA -> operator.removeReplica(group, fault.node());
+            case REMOVE_GROUP -> operator.removeGroup(group);
             case TRANSFER -> operator.transfer(group, fault.node());
             case SPLIT -> callers.get(fault.node() % CALLERS).split(++splits);
             default -> {

@@ -1,10 +1,15 @@
 package io.balsa.simulation.groups;
 
+import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.cluster.SimCluster;
+import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.Effect;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the first groups, and moves replicas between hosts. The operator looks at the cluster again and again, and takes the next step
+ * Creates the first groups, moves replicas between hosts, and removes groups. The operator looks at the cluster again and again, and takes the next step
  * that fits, so any fault may interrupt any step.
  *
  * <p>Threading: one thread.
@@ -20,23 +25,31 @@ import org.jspecify.annotations.Nullable;
 final class GroupOperator {
     private static final int REPLICAS = 3;
     private static final long LOOK_NS = 20_000_000;
+    private static final double DISCARDS_PER_LOOK = 0.05;
 
     private final SimCluster cluster;
     private final GroupTable groups;
+    private final HostLoss loss;
+    private final SimRandom random;
+    /** The replicas of removed groups whose hosts must still confirm that. */
+    private final Map<SimReplica, HostCall> removals = new LinkedHashMap<>();
+
     private final Map<Integer, Move> moves = new TreeMap<>();
 
     /** @param from null when it is gone */
     private record Move(@Nullable SimReplica from, SimReplica to) {}
 
-    GroupOperator(final SimCluster cluster, final GroupTable groups) {
+    GroupOperator(final SimCluster cluster, final GroupTable groups, final HostLoss loss) {
+        this.loss = loss;
         this.cluster = cluster;
         this.groups = groups;
+        random = cluster.random("group operator", 0);
     }
 
-    /** Starts to move a replica of a group. If all hosts have one, it is removed and added again. */
+    /** Starts to move a replica of a group. If all hosts have one, it is removed and added again, which is like the loss of a disk. */
     void move(final SimGroup group, final long choice) {
         final SimReplica leader = settledLeader(group);
-        if (leader == null || moves.containsKey(group.id())) {
+        if (leader == null || group.isRemoved() || moves.containsKey(group.id())) {
             return;
         }
         final Membership members = leader.raft().membership();
@@ -45,7 +58,7 @@ final class GroupOperator {
                 .filter(replica -> !members.contains(replica.hostId()))
                 .findFirst()
                 .orElse(from);
-        if (to != from || members.voters().length > 1) {
+        if (to != from || group.replicas().size() == 2 || loss.tryChoose(from.hostId())) {
             moves.put(group.id(), new Move(from, to));
         }
     }
@@ -57,6 +70,42 @@ final class GroupOperator {
         }
     }
 
+    /** Joins a group that has begun. A first member that has yet to create it would count as a lost disk. */
+    void join(final SimGroup group, final int hostId) {
+        if (group.origin() != 0
+                && group.firstMembers().length > 0
+                && (group.parent() != null || loss.areGroupsFounded())) {
+            final CompletableFuture<Boolean> unused = group.on(hostId)
+                    .call(HostCall.of(
+                            HostCall.Operation.JOIN,
+                            group.id(),
+                            1,
+                            IntStream.of(group.firstMembers()).boxed().toList()));
+        }
+    }
+
+    void removeReplica(final SimGroup group, final int hostId) {
+        if (!group.isRemoved() && loss.tryChoose(hostId)) {
+            group.on(hostId).remove();
+        }
+    }
+
+    /** Removes a group as {@code HostAdmin.remove} does. A host that is down must learn that from the others. */
+    void removeGroup(final SimGroup group) {
+        final List<SimMachine> running =
+                cluster.machines().stream().filter(SimMachine::isRunning).toList();
+        if (group.origin() != 0
+                && !group.isRemoved()
+                && running.size() >= Math.min(REPLICAS, cluster.machines().size())) {
+            group.onRemoved();
+            moves.remove(group.id());
+            final HostCall call = HostCall.of(HostCall.Operation.REMOVE, group.id(), 1, List.of())
+                    .with(List.of(group.origin()));
+            running.forEach(machine -> removals.put(group.on(machine.nodeId()), call));
+            cluster.effects().on(Effect.GROUP_REMOVED);
+        }
+    }
+
     boolean isMoving(final SimGroup group) {
         return moves.containsKey(group.id());
     }
@@ -64,7 +113,15 @@ final class GroupOperator {
     /** Takes the next steps, now and from now on. */
     void run() {
         cluster.scheduler().after(LOOK_NS, this::run);
-        for (final SimGroup group : groups.all()) {
+        removals.keySet().removeIf(SimReplica::hasPromisedAbsence);
+        removals.forEach((replica, call) -> {
+            final CompletableFuture<Boolean> unused = replica.call(call);
+        });
+        if (moves.values().stream().noneMatch(move -> move.from() == move.to())
+                && groups.alive().stream().allMatch(SimGroup::survivesAHost)) {
+            loss.onWhole();
+        }
+        for (final SimGroup group : groups.alive()) {
             if (group.id() < RangeMachine.FIRST_GROUPS) {
                 found(group);
             }
@@ -73,7 +130,7 @@ final class GroupOperator {
             if (leader != null && move != null) {
                 proceed(group, leader, move);
             } else if (leader != null) {
-                removeStrays(group, leader.raft().membership());
+                discardStrays(group, leader);
             }
             restoreMissing(group);
         }
@@ -98,6 +155,9 @@ final class GroupOperator {
         } else if (move.from() == null) {
             moves.remove(group.id());
             cluster.effects().on(Effect.REPLICA_MOVED);
+        } else if (move.from() != move.to() && isVoter(members, move.from()) && members.voters().length <= REPLICAS) {
+            // A balance has taken another voter meanwhile.
+            moves.remove(group.id());
         } else if (members.contains(move.from().hostId())) {
             change(
                     leader,
@@ -106,7 +166,7 @@ final class GroupOperator {
         } else if (move.from().isVacant()) {
             moves.put(group.id(), new Move(null, move.to()));
         } else {
-            move.from().remove();
+            discard(group, leader, move.from());
         }
     }
 
@@ -120,11 +180,18 @@ final class GroupOperator {
         }
     }
 
-    /** A host that applies a split late may create a replica that has already moved away. */
-    private static void removeStrays(final SimGroup group, final Membership members) {
+    /** Deletes the replicas that are no members, now and then. Some of them are about to become members. */
+    private void discardStrays(final SimGroup group, final SimReplica leader) {
         group.replicas().stream()
-                .filter(replica -> replica.exists() && !members.contains(replica.hostId()))
-                .forEach(SimReplica::remove);
+                .filter(replica -> replica.exists()
+                        && !leader.raft().membership().contains(replica.hostId())
+                        && random.happens(DISCARDS_PER_LOOK))
+                .forEach(replica -> discard(group, leader, replica));
+    }
+
+    private static void discard(final SimGroup group, final SimReplica leader, final SimReplica replica) {
+        final CompletableFuture<Boolean> unused = replica.call(new HostCall(
+                HostCall.Operation.DISCARD, group.id(), 1, 0, 0, leader.view().appliedIndex(), List.of()));
     }
 
     private static void restoreMissing(final SimGroup group) {
@@ -135,7 +202,7 @@ final class GroupOperator {
                 .max(Comparator.comparingLong(replica -> replica.view().appliedIndex()))
                 .ifPresent(newest -> group.replicas().stream()
                         .filter(replica -> replica.isVacant()
-                                && group.mayBeMissingOn(replica.hostId())
+                                && group.needsJoinOn(replica.hostId())
                                 && newest.raft().membership().contains(replica.hostId()))
                         .forEach(replica -> replica.join(newest.group().firstMembers())));
     }

@@ -4,10 +4,13 @@ import io.balsa.simulation.Moment;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.fault.Effect;
+import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.safety.ExactlyOnceChecker;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** All groups of a run, including those that splits have created. Threading: one thread. */
 final class GroupTable {
@@ -16,10 +19,12 @@ final class GroupTable {
     private final SimCluster cluster;
     private final Map<Integer, SimGroup> groups = new TreeMap<>();
 
+    private @Nullable SimGroup youngest;
+
     GroupTable(final SimCluster cluster) {
         this.cluster = cluster;
         for (int id = 0; id < RangeMachine.FIRST_GROUPS; id++) {
-            groups.put(id, new SimGroup(id, null, cluster));
+            groups.put(id, new SimGroup(id, null, 0, cluster));
         }
     }
 
@@ -36,8 +41,33 @@ final class GroupTable {
         return List.copyOf(groups.values());
     }
 
-    SimGroup choose(final long choice) {
-        return all().get((int) (choice % groups.size()));
+    List<SimGroup> alive() {
+        return groups.values().stream().filter(SimGroup::isAlive).toList();
+    }
+
+    /** A fault in the middle of a split hits the parent or the child. */
+    SimGroup choose(final Fault fault) {
+        if (fault.moment() == Moment.SPLITTING && youngest != null) {
+            return fault.parameter() % 2 == 0 ? youngest : Objects.requireNonNull(youngest.parent());
+        }
+        return all().get((int) (fault.parameter() % groups.size()));
+    }
+
+    /**
+     * Returns a group, or the descendant that has got a register from it if the group was removed. Returns null if the register was removed.
+     */
+    @Nullable
+    SimGroup heirOf(final int groupId, final int register) {
+        SimGroup group = get(groupId);
+
+        while (group != null && !group.isAlive()) {
+            final SimGroup removed = group;
+            group = groups.values().stream()
+                    .filter(child -> child.parent() == removed && child.hasGot(register))
+                    .findAny()
+                    .orElse(null);
+        }
+        return group;
     }
 
     /** One checker serves all groups, so it also finds a command that both sides of a split apply. */
@@ -49,7 +79,8 @@ final class GroupTable {
     void onSplit(final int hostId, final int parentId, final int childId, final long index) {
         cluster.moments().on(Moment.SPLITTING, hostId);
         if (!groups.containsKey(childId)) {
-            groups.put(childId, new SimGroup(childId, get(parentId), cluster));
+            youngest = new SimGroup(childId, get(parentId), index, cluster);
+            groups.put(childId, youngest);
             cluster.checkers(childId).committed().beginAfter(index);
             cluster.effects().on(Effect.GROUP_SPLIT);
         }

@@ -14,11 +14,12 @@ import io.balsa.simulation.fault.Effect;
 import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.settings.SimSettings;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * Lets one host of a run lose acknowledged data, and acts as its operator. No replica moves afterwards, so each group keeps a majority
- * without losses.
+ * Lets one host at a time lose acknowledged data, at any moment, and acts as its operator. Another host can follow when all groups have
+ * their voters back.
  *
  * <p>Threading: one thread.
  */
@@ -26,7 +27,9 @@ final class HostLoss {
     private final SimCluster cluster;
     private final GroupTable groups;
     private final SimRandom random;
-    private @Nullable SimMachine victim;
+    private final Set<SimMachine> damaged = new HashSet<>();
+    private int victimId;
+    private boolean areGroupsFounded;
 
     HostLoss(final SimCluster cluster, final GroupTable groups) {
         this.cluster = cluster;
@@ -34,21 +37,37 @@ final class HostLoss {
         random = cluster.random("host loss", 0);
     }
 
-    boolean hasStruck() {
-        return victim != null;
+    /** Returns the host whose loss is not yet made good, 0 for none. */
+    int victimId() {
+        return victimId;
     }
 
+    /** Returns whether files of a host were damaged. It may find that out at any later time. */
     boolean hasStruck(final SimMachine machine) {
-        return victim == machine;
+        return damaged.contains(machine);
     }
 
-    /** Does nothing unless every group can do without the host. */
+    boolean areGroupsFounded() {
+        return areGroupsFounded;
+    }
+
+    /** Called when every group has all its voters. */
+    void onWhole() {
+        areGroupsFounded = true;
+        victimId = damaged.isEmpty() ? 0 : victimId;
+    }
+
+    /** Returns whether a host may lose replicas now, and if so, excludes all other hosts. */
+    boolean tryChoose(final int hostId) {
+        victimId = areGroupsFounded && victimId == 0 ? hostId : victimId;
+        return victimId == hostId;
+    }
+
     void strike(final Fault fault) {
         final SimMachine machine = cluster.machine(fault.node());
-        if (hasStruck() || !machine.isRunning() || !groups.all().stream().allMatch(SimGroup::survivesAHost)) {
+        if (hasStruck(machine) || !machine.isRunning() || !tryChoose(fault.node())) {
             return;
         }
-        victim = machine;
         machine.cutPower(Survival.ALL, 0);
         groups.all().forEach(group -> group.on(machine.nodeId()).onDestroyed());
         // The groups have many more files than the shared log.
@@ -57,8 +76,13 @@ final class HostLoss {
             case BIT_ROT -> DiskRot.flipBit(machine.disk(), directory, random);
             case WORN_PAGE -> DiskRot.wearOut(machine.disk(), directory, random);
             case LOST_FILE -> DiskRot.loseFile(machine.disk(), directory, random);
-            default -> machine.startEmpty();
+            default -> {
+                groups.all().forEach(group -> group.on(machine.nodeId()).onWiped());
+                machine.startEmpty();
+                return;
+            }
         }
+        damaged.add(machine);
         machine.damage().doubtAllFiles();
     }
 

@@ -2,6 +2,7 @@ package io.balsa.simulation.groups;
 
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.node.replica.peers.Descent;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.safety.Checkers;
 import java.util.ArrayList;
@@ -13,18 +14,100 @@ import org.jspecify.annotations.Nullable;
 final class SimGroup {
     private final int id;
     private final @Nullable SimGroup parent;
+    private final long splitIndex;
     private final Checkers checkers;
     private final List<SimReplica> replicas = new ArrayList<>();
 
-    SimGroup(final int id, final @Nullable SimGroup parent, final SimCluster cluster) {
+    private int[] firstMembers = {};
+    private long origin;
+    // The registers that the group has got, and the first one that it has kept.
+    private final int fromRegister;
+    private final int untilRegister;
+    private int keptRegister;
+
+    private boolean isSplitComplete;
+    private boolean isRemoved;
+
+    /** @param splitIndex 0 for a group without a parent */
+    SimGroup(final int id, final @Nullable SimGroup parent, final long splitIndex, final SimCluster cluster) {
         this.id = id;
         this.parent = parent;
+        this.splitIndex = splitIndex;
+        if (parent == null) {
+            fromRegister = id * RangeMachine.REGISTERS_PER_GROUP;
+            untilRegister = fromRegister + RangeMachine.REGISTERS_PER_GROUP;
+        } else {
+            fromRegister = parent.keptRegister;
+            untilRegister = (fromRegister + parent.untilRegister) / 2;
+            parent.keptRegister = untilRegister;
+        }
+        keptRegister = fromRegister;
+        origin =
+                parent == null ? 0 : new Descent(parent.id, splitIndex).origin().number();
         checkers = cluster.checkers(id);
         cluster.machines().forEach(machine -> replicas.add(new SimReplica(id, machine, cluster)));
     }
 
     int id() {
         return id;
+    }
+
+    @Nullable
+    SimGroup parent() {
+        return parent;
+    }
+
+    boolean hasGot(final int register) {
+        return register >= fromRegister && register < untilRegister;
+    }
+
+    long splitIndex() {
+        return splitIndex;
+    }
+
+    /** Returns the number of the committed origin of the log, 0 for none yet. */
+    long origin() {
+        return origin;
+    }
+
+    /** Returns the first members, or none before they are known. */
+    int[] firstMembers() {
+        return firstMembers;
+    }
+
+    /** Learns from the replica on a host, and from its parent. */
+    void look(final int hostId) {
+        if (on(hostId).isRunning() && (origin == 0 || firstMembers.length == 0)) {
+            firstMembers = on(hostId).view().parts().firstMembers();
+            origin = origin == 0 ? on(hostId).view().parts().origin().committedNumber() : origin;
+        }
+        if (parent != null && !isSplitComplete) {
+            final SimReplica source = parent.on(hostId);
+            isSplitComplete =
+                    source.hasPassed(splitIndex) || checkers.committed().lastIndex() > splitIndex;
+            if (source.isRunning() && source.view().appliedIndex() == splitIndex) {
+                firstMembers = source.raft().membership().members();
+            }
+        }
+    }
+
+    void onRemoved() {
+        isRemoved = true;
+        replicas.forEach(SimReplica::onDissolved);
+    }
+
+    boolean isRemoved() {
+        return isRemoved;
+    }
+
+    /** Returns whether the operator has removed the parent before any client could learn of the split. That has deleted copies of the part. */
+    boolean isOrphan() {
+        return parent != null && parent.isRemoved && !isSplitComplete;
+    }
+
+    /** Returns false if the operator has removed the group, or the parent with the last copy of its state. */
+    boolean isAlive() {
+        return !isRemoved && (!isOrphan() || replicas.stream().anyMatch(SimReplica::couldLead));
     }
 
     Checkers checkers() {
@@ -61,13 +144,14 @@ final class SimGroup {
                 && IntStream.of(members.voters())
                         .mapToObj(this::on)
                         .allMatch(voter -> voter.isRunning()
+                                && !voter.isBeingRemoved()
                                 && voter.raft().mayVote()
                                 && voter.raft().persistedIndex() > 0
                                 && voter.raft().membership().equals(members));
     }
 
-    /** Returns whether a host has lost this group or one that it comes from. The host then need not create its replica by itself. */
-    boolean mayBeMissingOn(final int hostId) {
-        return on(hostId).wasEverDropped() || (parent != null && parent.mayBeMissingOn(hostId));
+    /** Returns whether only a join gives a host its replica back. The child of a split invites a member that has lost its disk. */
+    boolean needsJoinOn(final int hostId) {
+        return parent == null ? on(hostId).wasEverDropped() : on(hostId).wasEverRemoved();
     }
 }

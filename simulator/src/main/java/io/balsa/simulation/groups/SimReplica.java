@@ -2,6 +2,8 @@ package io.balsa.simulation.groups;
 
 import static io.balsa.simulation.SimViolation.require;
 
+import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.node.RaftGroup;
 import io.balsa.node.RaftHost;
@@ -16,7 +18,6 @@ import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The place of one group on one host. Watches each replica that runs there, and knows whether there must be one. Threading: one thread. */
@@ -37,10 +38,19 @@ final class SimReplica {
     private @Nullable ReplicaView view;
     private @Nullable RangeMachine registers;
     private @Nullable SteppedHost busyHost;
+    private @Nullable SteppedHost openRemovalHost;
+    private int requestCount;
     private boolean mayHaveLostEntries;
-    private boolean wasEverDropped;
-    /** Whether a first member of a child has joined, and has no data yet. The split may then replace its replica or tombstone. */
-    private boolean isAheadOfSplit;
+    private boolean wasEverRemoved;
+    private boolean wasEverDestroyed;
+    private boolean isDissolved;
+
+    // What the disk has, as last seen.
+    private long durableIndex;
+    private long passedIndex;
+    private boolean mayVote;
+    /** The committed entries that the host had when it last lost the whole replica. */
+    private long forgottenIndex;
 
     SimReplica(final int groupId, final SimMachine machine, final SimCluster cluster) {
         this.groupId = groupId;
@@ -56,7 +66,7 @@ final class SimReplica {
     /** Checks the replica after a cycle of its host. */
     void look(final SteppedHost host) {
         require(
-                isAheadOfSplit || promise != (host.has(groupId) ? Promise.ABSENT : Promise.PRESENT),
+                promise != (host.has(groupId) ? Promise.ABSENT : Promise.PRESENT),
                 GroupTable.PROPERTY,
                 "node=%d breaks its promise: expected=%s",
                 hostId(),
@@ -65,13 +75,13 @@ final class SimReplica {
         final ReplicaView now = host.replica(groupId);
         watchedHost = host;
         view = now;
+        if (!host.has(groupId) && durableIndex > 0) {
+            forget();
+        }
         if (now == null) {
             return;
         }
-        if (isAheadOfSplit && (now.raft().mayVote() || now.raft().persistedIndex() > 0)) {
-            isAheadOfSplit = false;
-            promise = promise == Promise.ABSENT ? Promise.NONE : promise;
-        }
+        noteDisk(now);
         if (now.equals(before)) {
             watch.look(now);
             return;
@@ -83,9 +93,46 @@ final class SimReplica {
         watch.onStart(now);
     }
 
+    private void noteDisk(final ReplicaView replica) {
+        durableIndex = replica.raft().persistedIndex();
+        passedIndex =
+                Math.max(replica.appliedIndex() - 1, replica.parts().snapshots().newestIndex());
+        mayVote = replica.raft().mayVote();
+        if (mayVote) {
+            require(
+                    replica.raft().lastIndex() >= forgottenIndex,
+                    OneDiskChecker.PROPERTY,
+                    "node=%d may vote without the entries that it has lost: index=%d",
+                    hostId(),
+                    forgottenIndex);
+            forgottenIndex = 0;
+        }
+    }
+
+    private void forget() {
+        forgottenIndex = Math.max(
+                forgottenIndex, Math.min(durableIndex, checkers.committed().lastIndex()));
+        durableIndex = 0;
+    }
+
+    /** Returns whether the disk has the log or the state up to an index. */
+    boolean holds(final long index) {
+        return durableIndex >= index;
+    }
+
+    /** Returns whether the replica has continued after an entry, and may never apply it again. */
+    boolean hasPassed(final long index) {
+        return passedIndex >= index;
+    }
+
+    boolean couldLead() {
+        return durableIndex > 0 && mayVote;
+    }
+
     /** The process has ended within a cycle. */
     void onDied() {
         if (view != null) {
+            durableIndex = view.raft().persistedIndex();
             watch.onDied(view);
             view = null;
         }
@@ -96,20 +143,52 @@ final class SimReplica {
     }
 
     void join(final int[] firstMembers) {
-        ask(Promise.PRESENT, host -> {
-            isAheadOfSplit = groupId >= RangeMachine.FIRST_GROUPS
-                    && IntStream.of(firstMembers).anyMatch(id -> id == hostId());
-            return host.join(groupId, firstMembers);
-        });
+        ask(Promise.PRESENT, host -> host.join(groupId, firstMembers));
     }
 
     void remove() {
         // Without a replica, a removal has no effect, and a split may still create one.
         ask(exists() ? Promise.ABSENT : Promise.NONE, host -> {
             mayHaveLostEntries = true;
-            wasEverDropped = true;
-            return host.remove(groupId);
+            wasEverRemoved = true;
+            openRemovalHost = machine.host();
+            return host.remove(groupId).whenComplete((nothing, problem) -> openRemovalHost = null);
         });
+    }
+
+    /** Sends the call of an administrator at once, whatever else the host does. Returns whether it has succeeded, unless the host dies. */
+    CompletableFuture<Boolean> call(final HostCall call) {
+        final SteppedHost host = machine.host();
+        if (host == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        final boolean discards = call.operation() == HostCall.Operation.DISCARD;
+        mayHaveLostEntries |= discards;
+        wasEverRemoved |= discards;
+        if (!isDissolved && (discards || call.operation() == HostCall.Operation.JOIN)) {
+            cancelPromise();
+        }
+        return host.ask(call).thenApply(answer -> {
+            final boolean isDone = answer.status() == ResponseStatus.OK;
+            promise = isDone && call.operation() == HostCall.Operation.REMOVE ? Promise.ABSENT : promise;
+            return isDone;
+        });
+    }
+
+    /** Any host may now make this one delete its replica. Once this host has confirmed the removal, not even a join may undo it. */
+    void onDissolved() {
+        cancelPromise();
+        isDissolved = true;
+    }
+
+    private void cancelPromise() {
+        promise = Promise.NONE;
+        busyHost = null;
+        requestCount++;
+    }
+
+    boolean hasPromisedAbsence() {
+        return promise == Promise.ABSENT;
     }
 
     /** Does nothing while the host is down, or works on an earlier request. */
@@ -118,8 +197,9 @@ final class SimReplica {
         if (host != null && host != busyHost) {
             busyHost = host;
             promise = Promise.NONE;
+            final int number = ++requestCount;
             final CompletableFuture<Void> unused = request.apply(host.host()).whenComplete((nothing, problem) -> {
-                if (host == busyHost) {
+                if (number == requestCount) {
                     busyHost = null;
                     promise = problem == null ? wanted : Promise.NONE;
                 }
@@ -130,12 +210,21 @@ final class SimReplica {
     /** The host has lost its disk, or a part of it. */
     void onDestroyed() {
         promise = Promise.NONE;
-        wasEverDropped = true;
+        wasEverDestroyed = true;
+        view = null;
         checkers.onDestroyed(hostId());
     }
 
+    void onWiped() {
+        forget();
+    }
+
+    boolean wasEverRemoved() {
+        return wasEverRemoved;
+    }
+
     boolean wasEverDropped() {
-        return wasEverDropped;
+        return wasEverRemoved || wasEverDestroyed;
     }
 
     /** Returns whether the host runs and has the group. */
@@ -147,6 +236,10 @@ final class SimReplica {
     /** Returns whether the host runs, has not got the group, and has finished all requests for it. */
     boolean isVacant() {
         return machine.host() != null && machine.host() != busyHost && !exists();
+    }
+
+    boolean isBeingRemoved() {
+        return openRemovalHost != null && openRemovalHost == machine.host();
     }
 
     boolean isRunning() {
@@ -181,6 +274,7 @@ final class SimReplica {
         }
         return "node=" + hostId() + " " + raft().role() + " term=" + raft().term() + " leader=" + raft().leaderId()
                 + " last=" + raft().lastIndex() + " applied=" + view().appliedIndex() + " mayVote=" + raft().mayVote()
-                + " " + raft().membership();
+                + " " + raft().membership() + " impairment="
+                + view().parts().status().impairment();
     }
 }

@@ -52,6 +52,7 @@ class EffectsTest {
         run("mute", 7);
         run("overload", 3, 4, 16, 23);
         run("repair", 17);
+        run("reshape", 1, 2);
         run("restart", 3, 17);
         run("retire", 2, 4, 7);
         run("salvage", 4, 6);
