@@ -29,6 +29,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -19,7 +19,9 @@ import org.rocksdb.Snapshot;
  * native batch would crash the JVM.
  */
 final class CallBatch implements Batch {
-    private final List<Runnable> effects = new ArrayList<>();
+    private static final int MOST_KEPT_EFFECTS = 16;
+
+    private final ArrayList<Runnable> effects = new ArrayList<>();
     /** The view of the late answer that this thread writes. Such a thread must not touch the batch, which commands change meanwhile. */
     @SuppressWarnings("ThreadLocalUsage") // An answer may read several state machines.
     private final ThreadLocal<@Nullable View> lateView = new ThreadLocal<>();
@@ -104,7 +106,11 @@ final class CallBatch implements Batch {
     /** Ends each call, and discards the changes that were not committed. Throws if the service has hidden a disk error. */
     void end() {
         isChanging = false;
+        final boolean hasGrown = effects.size() > MOST_KEPT_EFFECTS;
         effects.clear();
+        if (hasGrown) {
+            effects.trimToSize();
+        }
         database().undoChanges();
     }
 

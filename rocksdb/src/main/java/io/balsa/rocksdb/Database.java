@@ -47,15 +47,13 @@ final class Database {
     private final RocksDB rocks;
     private final KeySpace space;
     private final byte[] headKey;
-    private final Runnable onClosed;
+    private final @Nullable SharedDatabase shared;
     private final GroupCopies copies;
-    private final WriteBatchWithIndex unwritten;
     private final ParallelReads parallelReads;
     private final CRC32C checksum = new CRC32C();
     private final ByteBuffer head = ByteBuffer.allocate(VERSION_OFFSET + Integer.BYTES);
-    private final ByteBuffer recordKey;
 
-    private ByteBuffer recordValue = ByteBuffer.allocateDirect(1 << 8);
+    private BatchPool.@Nullable Lent batch;
     /** The keys that a split has handed over. The next write deletes them. */
     private GroupCopies.@Nullable Range handedOver;
 
@@ -71,20 +69,18 @@ final class Database {
     private volatile @Nullable ApplyException failure;
 
     /** Opens a state. It takes over the caller's use of the engine, also if it fails. */
-    Database(final Engine engine, final KeySpace space, final Runnable onClosed) throws IOException {
+    Database(final Engine engine, final KeySpace space, final @Nullable SharedDatabase shared) throws IOException {
         this.engine = engine;
         this.space = space;
-        this.onClosed = onClosed;
+        this.shared = shared;
         rocks = engine.rocks;
         headKey = space.first();
-        recordKey = ByteBuffer.allocateDirect(headKey.length + Long.BYTES).put(headKey);
         try {
             rocks.get(engine.ofNode, headKey, head.array());
         } catch (final RocksDBException e) {
             engine.release(false);
             throw new IOException(engine.describe(e), e);
         }
-        unwritten = new WriteBatchWithIndex(true);
         parallelReads = new ParallelReads(rocks, engine.readers);
         copies = new GroupCopies(engine, space);
         index = head.getLong(0);
@@ -113,7 +109,26 @@ final class Database {
     }
 
     boolean hasUnwrittenChanges() {
-        return unwritten.count() > 0;
+        return batch != null && batch.changes.count() > 0;
+    }
+
+    private BatchPool.Lent borrow() {
+        if (batch == null) {
+            batch = engine.batches.take();
+        }
+        return batch;
+    }
+
+    private WriteBatchWithIndex unwritten() {
+        return borrow().changes;
+    }
+
+    private void releaseBatch() {
+        if (batch != null) {
+            engine.batches.release(batch, unwrittenBytes);
+            batch = null;
+            unwrittenBytes = 0;
+        }
     }
 
     ParallelReads parallelReads() {
@@ -123,14 +138,16 @@ final class Database {
     byte @Nullable [] get(final byte[] key) {
         checkIntact();
         try {
-            return unwritten.getFromBatchAndDB(rocks, engine.reading, space.stored(key));
+            return batch == null
+                    ? rocks.get(engine.reading, space.stored(key))
+                    : batch.changes.getFromBatchAndDB(rocks, engine.reading, space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
         }
     }
 
     byte @Nullable [] get(final Snapshot snapshot, final byte[] key) {
-        try (ReadOptions earlier = new ReadOptions().setSnapshot(snapshot)) {
+        try (ReadOptions earlier = Engine.newReading().setSnapshot(snapshot)) {
             return rocks.get(earlier, space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
@@ -170,10 +187,8 @@ final class Database {
         }
         final byte[] storedEnd = space.end(until);
         try (Slice end = storedEnd == null ? null : new Slice(storedEnd);
-                ReadOptions range = end == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(end);
-                RocksIterator keys = snapshot == null
-                        ? unwritten.newIteratorWithBase(engine.ofService, rocks.newIterator(range), range)
-                        : rocks.newIterator(range.setSnapshot(snapshot))) {
+                ReadOptions range = Engine.newReading();
+                RocksIterator keys = newIterator(snapshot, end == null ? range : range.setIterateUpperBound(end))) {
             keys.seek(space.stored(from));
             while (keys.isValid() && found.test(space.plain(keys.key()), keys.value())) {
                 keys.next();
@@ -184,10 +199,17 @@ final class Database {
         }
     }
 
+    private RocksIterator newIterator(final @Nullable Snapshot snapshot, final ReadOptions range) {
+        final RocksIterator written = rocks.newIterator(range.setSnapshot(snapshot));
+        return snapshot != null || batch == null
+                ? written
+                : batch.changes.newIteratorWithBase(engine.ofService, written, range);
+    }
+
     void put(final byte[] key, final byte[] value) {
         beforeChange(mix(mix(StateHash.SEED, key), value), (long) key.length + value.length);
         try {
-            unwritten.put(space.stored(key), value);
+            unwritten().put(space.stored(key), value);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -196,7 +218,7 @@ final class Database {
     void delete(final byte[] key) {
         beforeChange(mix(StateHash.SEED, key), key.length);
         try {
-            unwritten.delete(space.stored(key));
+            unwritten().delete(space.stored(key));
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -207,7 +229,7 @@ final class Database {
             writePart();
         }
         if (!hasSavePoint) {
-            unwritten.setSavePoint();
+            unwritten().setSavePoint();
             hashAtSavePoint = changesHash;
             hasSavePoint = true;
         }
@@ -241,7 +263,7 @@ final class Database {
         if (hasSavePoint) {
             hasSavePoint = false;
             try {
-                unwritten.popSavePoint();
+                unwritten().popSavePoint();
             } catch (final RocksDBException e) {
                 throw fail(e);
             }
@@ -254,7 +276,7 @@ final class Database {
             hasSavePoint = false;
             changesHash = hashAtSavePoint;
             try {
-                unwritten.rollbackToSavePoint();
+                unwritten().rollbackToSavePoint();
             } catch (final RocksDBException e) {
                 throw fail(e);
             }
@@ -263,18 +285,15 @@ final class Database {
 
     void write(final long newIndex, final DirectBuffer record, final int offset, final int length) {
         checkIntact();
-        if (recordValue.capacity() < length) {
-            recordValue = ByteBuffer.allocateDirect(Math.max(length, 2 * recordValue.capacity()));
-        }
-        record.getBytes(offset, recordValue.clear(), length);
+        unwrittenBytes += length + 2L * ENTRY_OVERHEAD_BYTES;
         if (checkpoint != null) {
-            checkpoint.beforeWrite(unwrittenBytes + length + 2 * ENTRY_OVERHEAD_BYTES);
+            checkpoint.beforeWrite(unwrittenBytes);
         }
         try {
             if (++writes % WRITES_PER_CHECK == 0) {
                 engine.checkBackground();
             }
-            unwritten.put(engine.ofNode, recordKey.clear().putLong(headKey.length, newIndex), recordValue.flip());
+            borrow().putRecord(engine.ofNode, headKey, newIndex, record, offset, length);
             final boolean endsMigration = index == INCOMPLETE;
             writeWithHead(newIndex);
             if (endsMigration) {
@@ -287,21 +306,26 @@ final class Database {
     }
 
     private void writeWithHead(final long newIndex) throws RocksDBException {
-        unwritten.put(
-                engine.ofNode,
-                headKey,
-                head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array());
+        unwritten()
+                .put(
+                        engine.ofNode,
+                        headKey,
+                        head.putLong(0, newIndex)
+                                .putLong(HASH_OFFSET, changesHash)
+                                .array());
         if (handedOver != null) {
             // The index of the batch cannot hold a range, but no read follows before the write.
-            unwritten
+            unwritten()
                     .getWriteBatch()
                     .deleteRange(space.stored(handedOver.from()), space.end(handedOver.untilExclusive()));
-            handedOver = null;
         }
-        rocks.write(engine.writing, unwritten);
-        unwritten.clear();
-        unwrittenBytes = 0;
+        rocks.write(engine.writing, unwritten());
+        releaseBatch();
         index = newIndex;
+        if (handedOver != null) {
+            handedOver = null;
+            Objects.requireNonNull(shared).reclaimer.mark(space);
+        }
     }
 
     byte @Nullable [] readRecord(final long fromIndex) {
@@ -342,7 +366,7 @@ final class Database {
     }
 
     void split(final CommittedCommand command, final GroupCopies.Range range, final long[] timerIds) {
-        if (space.equals(KeySpace.ALL)) {
+        if (shared == null) {
             throw new CommandRejectedException("only a state machine in a SharedDatabase can split");
         }
         command.splitFiles(range.groupId(), copies.part(this, range, command.index()), timerIds);
@@ -351,7 +375,7 @@ final class Database {
 
     DiskStateMachine.Checkpoint beginCheckpoint(final Path target) {
         checkIntact();
-        if (!space.equals(KeySpace.ALL)) {
+        if (shared != null) {
             return copies.beginCheckpoint(this, target);
         }
         cancelCheckpoint();
@@ -384,8 +408,10 @@ final class Database {
     void close(final boolean flushes) {
         cancelCheckpoint();
         copies.close();
-        unwritten.close();
-        onClosed.run();
+        releaseBatch();
+        if (shared != null) {
+            shared.release(space);
+        }
         engine.release(flushes && failure == null);
     }
 

@@ -25,12 +25,15 @@ final class DatabaseOptions implements AutoCloseable {
 
     private final LRUCache cache;
     private final BloomFilter filter = new BloomFilter(10);
-    private final Options options = new Options();
+    private final CheckedOptions options = new CheckedOptions();
     private final ColumnFamilyOptions ofNode;
     private final ColumnFamilyOptions ofService;
     private final DBOptions ofDatabase;
 
-    DatabaseOptions(final long memoryBytes, final Consumer<Options> changes) {
+    DatabaseOptions(
+            final long memoryBytes, final long reserveBytes, final boolean isShared, final Consumer<Options> changes) {
+        // A compaction may rewrite the whole first level. On a small disk, too, that must fit into the reserve.
+        final long firstLevelBytes = Math.max(8 * MIB, Math.min(256 * MIB, reserveBytes / 4));
         // One half is the cache. The other half is for two column families with two write buffers each.
         cache = new LRUCache(memoryBytes / 2, -1, false, 0.5);
         options.setWriteBufferSize(memoryBytes / 8)
@@ -39,8 +42,9 @@ final class DatabaseOptions implements AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
                 // A compaction needs its input twice on the disk, and a checkpoint keeps that input for a while.
-                .setTargetFileSizeBase(16 * MIB)
-                .setMaxCompactionBytes(128 * MIB)
+                .setTargetFileSizeBase(firstLevelBytes / 16)
+                .setMaxCompactionBytes(firstLevelBytes / 2)
+                .setMaxBytesForLevelBase(firstLevelBytes)
                 // Without a limit, each start would open all tables.
                 .setMaxOpenFiles(4096)
                 // A sync of the Raft log must not wait behind a whole table file.
@@ -51,16 +55,16 @@ final class DatabaseOptions implements AutoCloseable {
                 .setMaxLogFileSize(4 * MIB)
                 .setKeepLogFileNum(3);
         ofNode = new ColumnFamilyOptions(options);
-        changes.accept(options);
-        // Checkpoints need each full write buffer to be flushed at once.
-        ofService = new ColumnFamilyOptions(options).setMinWriteBufferNumberToMerge(1);
-        ofDatabase = new DBOptions(options)
-                .setCreateIfMissing(true)
-                .setCreateMissingColumnFamilies(true)
-                .setAtomicFlush(true)
-                .setParanoidChecks(true)
-                .setMaxBgErrorResumeCount(0)
-                .setAvoidFlushDuringShutdown(true);
+        try {
+            changes.accept(options);
+            options.refuseUnsafe(isShared);
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+        options.resetUnsafe();
+        ofService = new ColumnFamilyOptions(options);
+        ofDatabase = new DBOptions(options);
     }
 
     /** Indexes and filters grow with the state. So they live in the cache, in small parts. */

@@ -18,11 +18,15 @@ final class DiskReserve {
         nextCheckNs = nowNs;
     }
 
+    static long bytesOf(final File folder) {
+        return Math.min(MAX_BYTES, folder.getTotalSpace() / 10);
+    }
+
     boolean isIntact(final long nowNs) {
         if (nowNs - nextCheckNs >= 0) {
             nextCheckNs = nowNs + CHECK_INTERVAL_NS;
             final long freeBytes = folder.getUsableSpace();
-            final long neededBytes = Math.min(MAX_BYTES, folder.getTotalSpace() / 10);
+            final long neededBytes = bytesOf(folder);
             if (isIntact && freeBytes < neededBytes) {
                 LOG.log(
                         System.Logger.Level.WARNING,

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -25,7 +26,8 @@ import org.rocksdb.WriteOptions;
  * <p>Threading: any thread.
  */
 final class Engine {
-    private static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
+    static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
+
     private static final int READER_THREADS = 8;
 
     final Path folder;
@@ -35,20 +37,18 @@ final class Engine {
     final ColumnFamilyHandle ofNode;
     final ReadOptions reading;
     final WriteOptions writing;
+    final BatchPool batches;
     /** The threads start with the first slow queries. */
-    final ExecutorService readers = Executors.newFixedThreadPool(READER_THREADS, task -> {
-        final Thread thread = new Thread(task, "balsa-rocksdb-reader");
-        thread.setDaemon(true);
-        return thread;
-    });
+    final ExecutorService readers = Executors.newFixedThreadPool(READER_THREADS, daemons("balsa-rocksdb-reader"));
 
     private final AtomicInteger userCount = new AtomicInteger(1);
 
     /** Opens or creates the files. The caller is the first user. */
-    Engine(final Path folder, final long memoryBytes, final Consumer<Options> changes) throws IOException {
+    Engine(final Path folder, final long memoryBytes, final boolean isShared, final Consumer<Options> changes)
+            throws IOException {
         DatabaseFiles.loadLibrary();
         this.folder = folder;
-        options = new DatabaseOptions(memoryBytes, changes);
+        options = new DatabaseOptions(memoryBytes, DiskReserve.bytesOf(folder.toFile()), isShared, changes);
         final List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
             rocks = options.open(folder, families);
@@ -58,8 +58,25 @@ final class Engine {
         }
         ofService = families.get(0);
         ofNode = families.get(1);
-        reading = new ReadOptions();
+        reading = newReading();
         writing = new WriteOptions().setDisableWAL(true);
+        batches = new BatchPool(memoryBytes / 8);
+    }
+
+    /**
+     * Returns options for reading keys of the service. With a prefix extractor, a scan would otherwise skip the tables that lack the prefix of
+     * its first key, and a hash index would not find short keys.
+     */
+    static ReadOptions newReading() {
+        return new ReadOptions().setTotalOrderSeek(true);
+    }
+
+    static ThreadFactory daemons(final String name) {
+        return task -> {
+            final Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
     }
 
     /** Adds a user. The caller must be one. */
@@ -81,7 +98,7 @@ final class Engine {
         } catch (final RocksDBException e) {
             LOG.log(System.Logger.Level.WARNING, describe(e));
         } finally {
-            CloseHelper.closeAll(reading, writing, rocks, options);
+            CloseHelper.closeAll(batches, reading, writing, rocks, options);
         }
     }
 

@@ -73,6 +73,10 @@ final class GroupCheckpoint implements AutoCloseable {
         try {
             if (hasKeys) {
                 table.finish();
+                // A missing table would stand for a group without keys.
+                if (Files.notExists(folder.resolve(TABLE))) {
+                    throw new RocksDBException("the table is not on the disk; remove the option env");
+                }
             }
         } catch (final RocksDBException e) {
             throw failed(e);

@@ -27,8 +27,12 @@ record KeySpace(int groupId) {
 
     /** Returns the stored end of a range, or the end of this space for null. Null means that there is no end. */
     byte @Nullable [] end(final byte @Nullable [] untilExclusive) {
-        // Keys are unsigned, so the overflow after the highest id does no harm.
-        return untilExclusive != null ? stored(untilExclusive) : groupId < 0 ? null : prefixed(groupId + 1, EMPTY);
+        return untilExclusive != null ? stored(untilExclusive) : groupId < 0 ? null : afterLast();
+    }
+
+    /** Returns the end of a group's keys. Keys are unsigned, so the overflow after the highest id does no harm. */
+    byte[] afterLast() {
+        return prefixed(groupId + 1, EMPTY);
     }
 
     byte[] ofRecord(final long index) {

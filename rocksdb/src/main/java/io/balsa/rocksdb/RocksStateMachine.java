@@ -94,8 +94,9 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     }
 
     /**
-     * Changes the settings of RocksDB, each time the database is opened. The default changes nothing. Do not set a comparator, other folders,
-     * or anything that drops keys, such as a compaction filter. The settings that recovery needs are applied afterwards.
+     * Changes the settings of RocksDB, each time the database is opened. The default changes nothing. Options that would drop, reorder or
+     * misplace keys, such as a compaction filter or a comparator, cause an {@link IllegalArgumentException}. The settings that recovery and
+     * snapshots need are applied afterwards.
      *
      * @param options the defaults of this class; borrowed until the method returns
      */
@@ -240,7 +241,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         calls.use(
                 shared != null
                         ? shared.open(keys, folder)
-                        : new Database(new Engine(folder, memoryBytes, this::configure), keys, () -> {}));
+                        : new Database(new Engine(folder, memoryBytes, false, this::configure), keys, null));
         stateFolder = folder;
         reserve = new DiskReserve(calls.database().folder().toFile(), System.nanoTime());
         return calls.database().index();
@@ -285,6 +286,8 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final void delete() throws IOException {
         if (shared != null && calls.isOpen()) {
+            // The deletion does not respect the views of slow queries.
+            calls.database().parallelReads().close();
             shared.delete(keys);
         }
     }

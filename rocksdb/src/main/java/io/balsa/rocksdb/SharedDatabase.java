@@ -1,6 +1,7 @@
 package io.balsa.rocksdb;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,14 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
@@ -27,12 +35,32 @@ public final class SharedDatabase implements AutoCloseable {
     /** In place of the index of a record, this names the path of a group's token. No record has this index. */
     private static final long TOKEN = Long.MAX_VALUE;
 
+    private static final long RECLAIM_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(20);
+
+    final Reclaimer reclaimer;
+
     private final Engine engine;
     private final Set<KeySpace> inUse = new HashSet<>();
+    /** The stored groups without a state machine. If a crash has interrupted a removal, the host deletes the token after its start. */
+    private final Set<KeySpace> unused = ConcurrentHashMap.newKeySet();
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, Engine.daemons("balsa-rocksdb-reclaimer"));
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final CompletableFuture<Void> reclaiming;
     private boolean isClosed;
 
-    private SharedDatabase(final Engine engine) {
+    SharedDatabase(final Engine engine, final LongSupplier freeBytes) throws IOException {
         this.engine = engine;
+        reclaimer = new Reclaimer(engine, freeBytes, threads);
+        try {
+            findGroups();
+            deleteAbandoned();
+        } catch (final RocksDBException e) {
+            engine.release(false);
+            throw new IOException(engine.describe(e), e);
+        }
+        reclaiming = CompletableFuture.runAsync(this::reclaimUntilClosed, threads);
     }
 
     /**
@@ -49,19 +77,11 @@ public final class SharedDatabase implements AutoCloseable {
     public static SharedDatabase open(final Path folder, final long memoryBytes, final Consumer<Options> changes)
             throws IOException {
         DatabaseOptions.checkMemory(memoryBytes);
-        final SharedDatabase database =
-                new SharedDatabase(new Engine(Files.createDirectories(folder).toRealPath(), memoryBytes, changes));
-        try {
-            database.deleteAbandoned();
-        } catch (final RocksDBException e) {
-            database.close();
-            throw new IOException(database.engine.describe(e), e);
-        }
-        return database;
+        final Path real = Files.createDirectories(folder).toRealPath();
+        return new SharedDatabase(new Engine(real, memoryBytes, true, changes), real.toFile()::getUsableSpace);
     }
 
-    /** Completes the removals that a crash has interrupted. */
-    private void deleteAbandoned() throws RocksDBException {
+    private void findGroups() throws RocksDBException {
         try (RocksIterator groups = engine.rocks.newIterator(engine.ofNode)) {
             groups.seekToFirst();
             while (groups.isValid()) {
@@ -69,14 +89,52 @@ public final class SharedDatabase implements AutoCloseable {
                     throw new RocksDBException("the database belongs to a single state machine; choose another folder");
                 }
                 final KeySpace keys = new KeySpace(ByteBuffer.wrap(groups.key()).getInt());
-                final Path token = tokenOf(keys);
-                if (token == null || Files.notExists(token)) {
-                    clear(keys, null);
-                }
+                unused.add(keys);
+                reclaimer.recoverMark(keys);
                 groups.seek(keys.end(null));
             }
             groups.status();
         }
+    }
+
+    private void deleteAbandoned() throws RocksDBException {
+        for (final KeySpace keys : unused) {
+            deleteIfAbandoned(keys);
+        }
+    }
+
+    private synchronized void deleteIfAbandoned(final KeySpace keys) throws RocksDBException {
+        final Path token = tokenOf(keys);
+        if ((token == null || Files.notExists(token)) && unused.remove(keys) && token != null) {
+            clear(keys, null);
+        }
+    }
+
+    private void reclaimUntilClosed() {
+        try {
+            long pauseNs = RECLAIM_INTERVAL_NS;
+            while (!closing.await(pauseNs, TimeUnit.NANOSECONDS)) {
+                pauseNs = reclaim() ? RECLAIM_INTERVAL_NS : RETRY_INTERVAL_NS;
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Frees the disk space of deleted keys. Returns false after a problem, which it has logged. */
+    boolean reclaim() {
+        try {
+            deleteAbandoned();
+            if (reclaimer.compactMarked()) {
+                return true;
+            }
+            Engine.LOG.log(
+                    Level.WARNING,
+                    "the disk is too full to compact deleted keys away: folder=" + engine.folder + "; free some space");
+        } catch (final RocksDBException e) {
+            Engine.LOG.log(Level.WARNING, engine.describe(e));
+        }
+        return false;
     }
 
     /** Opens the state of a group. It is empty unless the folder still contains the token of the stored keys. */
@@ -99,13 +157,15 @@ public final class SharedDatabase implements AutoCloseable {
         } catch (final RocksDBException e) {
             throw new IOException(engine.describe(e), e);
         }
-        final Database opened = new Database(engine.retain(), keys, () -> release(keys));
+        final Database opened = new Database(engine.retain(), keys, this);
         inUse.add(keys);
+        unused.remove(keys);
         return opened;
     }
 
-    private synchronized void release(final KeySpace keys) {
+    synchronized void release(final KeySpace keys) {
         inUse.remove(keys);
+        unused.add(keys);
     }
 
     private @Nullable Path tokenOf(final KeySpace keys) throws RocksDBException {
@@ -134,9 +194,15 @@ public final class SharedDatabase implements AutoCloseable {
         }
     }
 
-    /** Deletes the stored state of an open group. */
+    /** Deletes the stored state of an open group that the host has removed. */
     void delete(final KeySpace keys) throws IOException {
         try {
+            final Path token = tokenOf(keys);
+            if (token != null) {
+                // Without the token, the keys that a crash leaves are never used.
+                Files.deleteIfExists(token);
+            }
+            reclaimer.dropTables(keys);
             clear(keys, null);
         } catch (final RocksDBException e) {
             throw new IOException(engine.describe(e), e);
@@ -153,11 +219,23 @@ public final class SharedDatabase implements AutoCloseable {
             }
             engine.rocks.write(engine.writing, batch);
         }
+        reclaimer.mark(keys);
     }
 
     /** Flushes and closes the database, as soon as all its state machines are closed. */
     @Override
-    public synchronized void close() {
+    public void close() {
+        reclaimer.stop();
+        closing.countDown();
+        try {
+            reclaiming.join();
+        } finally {
+            threads.shutdown();
+            releaseEngine();
+        }
+    }
+
+    private synchronized void releaseEngine() {
         if (!isClosed) {
             isClosed = true;
             engine.release(true);

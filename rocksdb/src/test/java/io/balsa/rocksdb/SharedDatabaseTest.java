@@ -1,76 +1,94 @@
 package io.balsa.rocksdb;
 
+import static io.balsa.rocksdb.DrivenMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.statemachine.CommandRejectedException;
-import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
-import io.balsa.statemachine.ResponseWriter;
-import io.balsa.typed.Codec;
+import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RocksDBException;
 
 class SharedDatabaseTest {
-    private final List<Group> opened = new ArrayList<>();
+    private static final int MIB = 1 << 20;
+
+    private final List<DrivenMachine> opened = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
+    private RateLimiter diskSpeed;
+    private Engine engine;
     private SharedDatabase database;
+    private volatile LongSupplier freeBytes = () -> Long.MAX_VALUE;
 
     @BeforeEach
     void open() throws IOException {
-        database = SharedDatabase.open(folder.resolve("db"), 1 << 20);
+        DatabaseFiles.loadLibrary();
+        diskSpeed = new RateLimiter(1024 * MIB, 1_000);
+        engine = new Engine(
+                Files.createDirectories(folder.resolve("db")).toRealPath(),
+                MIB,
+                true,
+                options -> options.setDisableAutoCompactions(true)
+                        .setRateLimiter(diskSpeed)
+                        .setTargetFileSizeBase(MIB / 8));
+        database = new SharedDatabase(engine, () -> freeBytes.getAsLong());
     }
 
     @AfterEach
     void close() {
-        opened.forEach(Group::close);
+        opened.forEach(DrivenMachine::close);
         database.close();
+        diskSpeed.close();
     }
 
     @Test
     void shouldKeepKeysRecordsAndIndexesOfGroupsApart() throws IOException {
-        new Group(0).put("", "a").write(5);
-        new Group(1).put("", "b").write(9);
-        new Group(Integer.MAX_VALUE).put("c").write(2).put("unwritten");
+        group(0).put("", "a").write(5);
+        group(1).put("", "b").write(9);
+        group(Integer.MAX_VALUE).put("c").write(2).put("unwritten");
         close();
         open();
 
-        final Group first = new Group(0);
-        final Group second = new Group(1);
+        final DrivenMachine first = group(0);
+        final DrivenMachine second = group(1);
         assertThat(first.index).isEqualTo(5);
         assertThat(first.keys()).containsExactly("", "a");
         assertThat(first.readRecord(6)).isNull();
         first.deleteRecords(100);
         assertThat(second.readRecord(1)).hasSize(9);
-        assertThat(new Group(Integer.MAX_VALUE).keys()).containsExactly("c");
+        assertThat(group(Integer.MAX_VALUE).keys()).containsExactly("c");
     }
 
     @Test
     void shouldRestoreOnlyOneGroupAsItWasWhenItsCheckpointBegan() throws IOException {
-        final Group group = new Group(1).put("a").write(1);
+        final DrivenMachine group = group(1).put("a").write(1);
         final long hash = group.quickHash();
         final Path files = folder.resolve("checkpoint");
         final DiskStateMachine.Checkpoint checkpoint = group.beginCheckpoint(files);
         group.put("later").write(2);
         checkpoint.finish();
         final byte[] table = Files.readAllBytes(files.resolve("keys.sst"));
-        final Group other = new Group(2).put("b").write(1);
+        final DrivenMachine other = group(2).put("b").write(1);
 
         for (int round = 0; round < 2; round++) {
             assertThat(group.put("unwritten").restore(files)).isOne();
@@ -88,7 +106,7 @@ class SharedDatabaseTest {
 
     @Test
     void shouldMoveARangeWithItsUnwrittenChanges() throws IOException {
-        final Group parent = new Group(1).put("a", "m", "n", "x").write(1).put("o");
+        final DrivenMachine parent = group(1).put("a", "m", "n", "x").write(1).put("o");
         parent.run(batch -> {
             batch.split(2, bytes("m"), bytes("x"), List.of(entry("z"), entry(""), entry("m")));
             batch.delete(bytes("n"));
@@ -96,7 +114,7 @@ class SharedDatabaseTest {
         parent.part.write(folder.resolve("part"));
         parent.write(2);
 
-        final Group child = new Group(2);
+        final DrivenMachine child = group(2);
         assertThat(child.restore(folder.resolve("part"))).isEqualTo(2);
         assertThat(child.keys()).containsExactly("", "m", "o", "z");
         child.run(batch -> assertThat(batch.get(bytes("m"))).isEqualTo(bytes("extra")));
@@ -106,7 +124,7 @@ class SharedDatabaseTest {
 
     @Test
     void shouldUndoTheCommandWhenTheNodeRefusesItsSplit() throws IOException {
-        final Group parent = new Group(1).put("a");
+        final DrivenMachine parent = group(1).put("a");
 
         assertThatThrownBy(() -> parent.run(batch -> {
                     batch.put(bytes("b"), bytes("b"));
@@ -119,28 +137,28 @@ class SharedDatabaseTest {
 
     @Test
     void shouldDeleteTheKeysOfAGroupThatWasRemovedOrHasLostItsFolder() throws IOException {
-        new Group(1).put("a").write(1).delete();
-        new Group(2).put("b").write(1).close();
-        new Group(3).put("c").write(1);
-        new Group(4).put("d").write(1);
+        group(1).put("a").write(1).delete();
+        group(2).put("b").write(1).close();
+        group(3).put("c").write(1);
+        group(4).put("d").write(1);
         IoUtil.delete(folder.resolve("2").toFile(), false);
-        assertThat(new Group(2).keys()).isEmpty();
+        assertThat(group(2).keys()).isEmpty();
         close();
         Files.move(folder.resolve("3"), folder.resolve("away"));
         open();
         Files.move(folder.resolve("away"), folder.resolve("3"));
 
-        assertThat(new Group(1).keys()).isEmpty();
-        assertThat(new Group(3).keys()).isEmpty();
-        assertThat(new Group(4).keys()).containsExactly("d");
+        assertThat(group(1).keys()).isEmpty();
+        assertThat(group(3).keys()).isEmpty();
+        assertThat(group(4).keys()).containsExactly("d");
     }
 
     @Test
     void shouldSurviveCallsInTheWrongOrder() throws IOException {
-        final Group group = new Group(1);
-        assertThatThrownBy(() -> new Group(1)).hasMessageContaining("another state machine");
+        final DrivenMachine group = group(1);
+        assertThatThrownBy(() -> group(1)).hasMessageContaining("another state machine");
         database.close();
-        assertThatThrownBy(() -> new Group(2)).hasMessageContaining("closed");
+        assertThatThrownBy(() -> group(2)).hasMessageContaining("closed");
 
         final DiskStateMachine.Checkpoint late = group.put("a").write(1).beginCheckpoint(folder.resolve("late"));
         group.close();
@@ -148,76 +166,155 @@ class SharedDatabaseTest {
         assertThatThrownBy(late::finish).hasMessageContaining("closed");
     }
 
-    private static byte[] bytes(final String text) {
-        return Codec.STRING.encode(text);
+    @Test
+    void shouldCopyACheckpointInStepsWhileTheGroupChanges() throws Exception {
+        final DrivenMachine group = filled(1, 1);
+        final long hash = group.stateHash();
+        final DiskStateMachine.Checkpoint checkpoint = group.beginCheckpoint(folder.resolve("steps"));
+
+        for (int index = 2; index < 5; index++) {
+            assertThat(checkpoint.step()).isBetween(1L, MIB / 3L);
+            group.put("later" + index).write(index);
+        }
+        checkpoint.finish();
+
+        group.restore(folder.resolve("steps"));
+        assertThat(group.stateHash()).isEqualTo(hash);
+    }
+
+    @Test
+    void shouldLendOneBatchToAllGroupsAndFreeALargeOne() throws IOException {
+        final BatchPool.Lent batch = engine.batches.take();
+        engine.batches.release(batch, 0);
+
+        for (int id = 0; id < 3; id++) {
+            final DrivenMachine group = group(id).put("a");
+            assertThat(batch.changes.count()).isOne();
+            assertThat(group.write(1).keys()).containsExactly("a");
+        }
+        group(3).write(MIB);
+
+        assertThat(batch.changes.isOwningHandle()).isFalse();
+    }
+
+    @Test
+    void shouldFreeTheDiskAfterARemovalASplitAndARestore() throws Exception {
+        final List<DrivenMachine> groups = List.of(filled(1, 1), filled(2, 2), filled(3, 1));
+        assertThat(reclaimedTableMib()).isEqualTo(4);
+
+        groups.get(0).delete();
+        assertThat(reclaimedTableMib()).isEqualTo(3);
+        groups.get(1).run(batch -> batch.split(9, bytes("1"), null, List.of()));
+        groups.get(1).write(2).put("2").write(3);
+        assertThat(reclaimedTableMib()).isEqualTo(2);
+        groups.get(2).restore(Files.createDirectory(folder.resolve("empty")));
+        assertThat(reclaimedTableMib()).isOne();
+
+        assertThat(groups.get(1).keys()).hasSize(1025);
+    }
+
+    @Test
+    void shouldFreeTheDiskAfterARestartAndAfterTheSnapshotOfAnotherGroup() throws Exception {
+        freeBytes = () -> 0;
+        filled(1, 1).delete();
+        assertThat(reclaimedTableMib()).isOne();
+        close();
+        freeBytes = () -> Long.MAX_VALUE;
+        open();
+        assertThat(reclaimedTableMib()).isZero();
+
+        final DrivenMachine removed = filled(2, 1);
+        final DiskStateMachine.Checkpoint other = group(3).write(1).beginCheckpoint(folder.resolve("other"));
+        removed.delete();
+        database.reclaim();
+        other.finish();
+        assertThat(reclaimedTableMib()).isZero();
+    }
+
+    @Test
+    void shouldDropWholeTablesWhenTheDiskIsTooFullToCompact() throws Exception {
+        final List<DrivenMachine> groups = List.of(filled(1, 1), filled(2, 3), filled(3, 1));
+        groups.forEach(group -> group.put("").write(2));
+        engine.rocks.compactRange();
+        freeBytes = () -> 2 * MIB;
+
+        groups.get(1).delete();
+        groups.get(1).close();
+
+        assertThat(reclaimedTableMib()).isEqualTo(2);
+        assertThat(List.of(groups.get(0), group(2), groups.get(2)))
+                .map(group -> group.keys().size())
+                .containsExactly(1025, 0, 1025);
+    }
+
+    @Test
+    void shouldCancelACompactionThatFillsTheDisk() throws Exception {
+        final DrivenMachine kept = filled(1, 16);
+        final DrivenMachine removed = filled(2, 1);
+        final long usedBytes = tableBytes();
+        freeBytes = () -> tableBytes() > usedBytes + MIB / 16 ? 0 : 100 * MIB;
+        diskSpeed.setBytesPerSecond(MIB);
+        kept.put("").write(2);
+        removed.delete();
+
+        assertThat(database.reclaim()).isFalse();
+
+        engine.checkBackground();
+        diskSpeed.setBytesPerSecond(1024 * MIB);
+        freeBytes = () -> Long.MAX_VALUE;
+        assertThat(reclaimedTableMib()).isEqualTo(16);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldFreeTheDiskByItselfWhenAHostCompletesARemovalAfterItsStart() throws Exception {
+        filled(1, 1);
+        close();
+        open();
+
+        IoUtil.delete(folder.resolve("1").toFile(), false);
+
+        final long startNs = System.nanoTime();
+        while (tableBytes() > MIB / 2 && System.nanoTime() - startNs < TimeUnit.MINUTES.toNanos(1)) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        assertThat(tableBytes()).isLessThan(MIB / 2);
+    }
+
+    /** Returns a group with values that cannot be compressed. The keys of each MiB begin with its number. */
+    private DrivenMachine filled(final int id, final int mib) throws IOException, RocksDBException {
+        final DrivenMachine group = group(id);
+        final Random random = new Random(id);
+        final byte[] value = new byte[1000];
+        group.run(batch -> {
+            for (int i = 0; i < 1024 * mib; i++) {
+                random.nextBytes(value);
+                batch.put(bytes(i / 1024 + "/" + i), value);
+            }
+        });
+        group.write(1);
+        engine.flush(true);
+        return group;
+    }
+
+    private long reclaimedTableMib() throws RocksDBException {
+        database.reclaim();
+        return Math.round((double) engine.rocks.getLongProperty("rocksdb.total-sst-files-size") / MIB);
+    }
+
+    private long tableBytes() {
+        return Stream.of(engine.folder.toFile().listFiles((parent, name) -> name.endsWith(".sst")))
+                .mapToLong(File::length)
+                .sum();
     }
 
     private static Map.Entry<byte[], byte[]> entry(final String key) {
         return Map.entry(bytes(key), bytes("extra"));
     }
 
-    private final class Group extends RocksStateMachine {
-        private long index;
-        private Consumer<Batch> next;
-        private Part part;
-
-        Group(final int id) throws IOException {
-            super(database, id);
-            index = open(Files.createDirectories(folder.resolve(String.valueOf(id))));
-            opened.add(this);
-        }
-
-        void run(final Consumer<Batch> command) {
-            next = command;
-            apply(
-                    (CommittedCommand) Proxy.newProxyInstance(
-                            getClass().getClassLoader(),
-                            new Class<?>[] {CommittedCommand.class},
-                            (proxy, method, arguments) -> answer(method.getName(), arguments)),
-                    null);
-        }
-
-        private Object answer(final String method, final Object[] arguments) {
-            if (method.equals("splitFiles")) {
-                if ((int) arguments[0] < 0) {
-                    throw new CommandRejectedException("refused");
-                }
-                part = (Part) arguments[1];
-            }
-            return method.equals("index") ? (Object) (index + 1) : (Object) 0;
-        }
-
-        Group put(final String... keys) {
-            run(batch -> List.of(keys).forEach(key -> batch.put(bytes(key), bytes(key))));
-            return this;
-        }
-
-        Group write(final int newIndex) {
-            index = newIndex;
-            writeBatch(index, new UnsafeBuffer(new byte[newIndex]), 0, newIndex);
-            return this;
-        }
-
-        List<String> keys() {
-            final List<String> keys = new ArrayList<>();
-            run(batch ->
-                    batch.scan(new byte[0], null, 100).forEach(row -> keys.add(Codec.STRING.decode(row.getKey()))));
-            return keys;
-        }
-
-        @Override
-        protected void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
-            next.accept(batch);
-        }
-
-        @Override
-        protected void query(
-                final DirectBuffer query,
-                final int offset,
-                final int length,
-                final StateReader state,
-                final ResponseWriter response) {
-            throw new UnsupportedOperationException();
-        }
+    private DrivenMachine group(final int id) throws IOException {
+        final DrivenMachine group = new DrivenMachine(database, id).openIn(folder.resolve(String.valueOf(id)));
+        opened.add(group);
+        return group;
     }
 }
