@@ -250,6 +250,7 @@
             <include>io/balsa/client/HostAdmin.java</include>
             <include>io/balsa/client/HostStatus.java</include>
             <include>io/balsa/client/HostSurvey.java</include>
+            <include>io/balsa/client/Impairment.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>
             <include>io/balsa/client/LeaderDiskFullException.java</include>
             <include>io/balsa/client/NoLeaderException.java</include>

@@ -54,7 +54,7 @@ public interface CommittedCommand {
      * Hands a part of the state to a new group with the same members. Call this before the command removes that part from its own state.
      * From then on, the state machine must refuse commands and queries about the part, and should name the new group in its refusal.
      *
-     * <p>This group pauses after the command, until the new group is durable on this host. The new group loads the part with
+     * <p>This group pauses after the command, until the new group is durable on a majority. The new group loads the part with
      * {@link StateMachine#loadSnapshot}. It inherits the clock and the command version. Sessions stay with this group, so a repeated command
      * still gets its first response.
      *

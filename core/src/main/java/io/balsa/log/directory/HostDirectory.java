@@ -18,6 +18,7 @@ import org.agrona.CloseHelper;
  *   loops/N/damaged-n/  the log before repair number n
  *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has one of them
  *   groups/ID.lost-n/  such a folder that the log did not know when the group was joined; never read, and may be deleted
+ *   just-repaired/     empty; tells the next start that a repair may have dropped groups
  * </pre>
  *
  * <p>Threading: one owner. Errors: {@link StorageException} with one line that says what to do.
