@@ -41,6 +41,8 @@
         <type name="Address" primitiveType="char" length="272" characterEncoding="UTF-8"
               description="host:peerPort:clientPort, followed by zero bytes"/>
         <type name="MemberIds" primitiveType="int32" length="64" description="Node ids in ascending order, followed by zeros"/>
+        <type name="AncestorIds" primitiveType="int32" length="16" description="Group ids, the parent first"/>
+        <type name="AncestorIndexes" primitiveType="int64" length="16" description="Log indexes, followed by zeros"/>
         <set name="VoteRequestFlags" encodingType="uint32">
             <choice name="preVote"
                     description="Pre-vote: asks whether the voter would grant its vote; the answer does not commit the voter to anything">0</choice>
@@ -252,13 +254,13 @@
         <field name="question" id="5" type="int32" description="1 asks for the receiver's stage; 0 is the answer"/>
     </sbe:message>
 
-    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="280"
+    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="456"
                  description="Repeated while the receiver is a member of the child of a split, but lacks its state. Needs no link">
         <field name="groupId" id="1" type="int32" description="Id of the child"/>
-        <field name="parentId" id="2" type="int32" description="Id of the parent"/>
-        <field name="index" id="3" type="int64" description="Index of the command that has split the parent"/>
-        <field name="leads" id="4" type="int32" description="1 if the sender leads the child"/>
-        <field name="firstMembers" id="5" type="MemberIds" offset="24" description="Members of the parent at the split"/>
+        <field name="leads" id="2" type="int32" description="1 if the sender leads the child"/>
+        <field name="parentIds" id="3" type="AncestorIds" description="The ancestors of the child, as far as the sender's host knows them"/>
+        <field name="indexes" id="4" type="AncestorIndexes" description="Index of the command that has split each of them"/>
+        <field name="firstMembers" id="5" type="MemberIds" description="Members of the parent at the split"/>
     </sbe:message>
 
     <sbe:message name="Dissolved" id="34" sinceVersion="9" blockLength="16"

@@ -94,7 +94,7 @@ public final class Splits {
     }
 
     /** Returns the groups that this group has created, oldest first. */
-    List<ChildGroup> children() {
+    public List<ChildGroup> children() {
         return children;
     }
 

@@ -169,11 +169,15 @@ public final class HostAdmin {
                         .forEach(replicas -> chosen.addAll(replicas.get(0).voters()));
             }
             chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            final List<HostCall> dissolutions = hostIds.length == 0 ? dissolutions(survey) : List.of();
+            // Empty calls, so that a host that refuses the caller does so before any other deletes a replica.
+            chosen.forEach(
+                    hostId -> calls.change(survey, hostId, HostCall.of(Operation.REMOVE, firstGroupId, 0, List.of())));
             int removed = 0;
             for (final HostStatus host : survey.hosts().values()) {
                 if (chosen.contains(host.hostId())) {
                     final List<HostCall> removals = hostIds.length == 0
-                            ? dissolutions(survey)
+                            ? dissolutions
                             : callsFor(
                                     Operation.REMOVE,
                                     host.replicas().stream().mapToInt(ReplicaReport::groupId),
@@ -197,6 +201,16 @@ public final class HostAdmin {
     }
 
     private static long originOf(final List<ReplicaReport> replicas) {
+        if (replicas.stream()
+                        .filter(replica -> replica.commitIndex() > 0)
+                        .mapToLong(ReplicaReport::logOrigin)
+                        .filter(origin -> origin != 0)
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new ClientException("two groups have this id: groupId="
+                    + replicas.get(0).groupId() + "; name the hosts of the one to remove");
+        }
         return replicas.stream()
                 .mapToLong(ReplicaReport::logOrigin)
                 .filter(origin -> origin != 0)

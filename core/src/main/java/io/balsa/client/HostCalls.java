@@ -101,7 +101,13 @@ final class HostCalls implements AutoCloseable {
         } while (nextId <= lastId);
         replicas.removeIf(replica -> replica.groupId() > lastId);
         return new HostStatus(
-                page.hostId(), address, page.zone(), page.uptimeMs(), page.cpuNs(), List.copyOf(replicas));
+                page.hostId(),
+                address,
+                page.zone(),
+                page.uptimeMs(),
+                page.cpuNs(),
+                List.copyOf(replicas),
+                page.takesGroups());
     }
 
     /**

@@ -11,6 +11,24 @@ import java.util.List;
  * @param uptimeMs time since the host started
  * @param cpuNs processor time of its process
  * @param replicas its replicas, sorted by group
+ * @param takesGroups false if its disk or its heap is too full for another replica
  */
 public record HostStatus(
-        int hostId, String address, int zone, long uptimeMs, long cpuNs, List<ReplicaReport> replicas) {}
+        int hostId,
+        String address,
+        int zone,
+        long uptimeMs,
+        long cpuNs,
+        List<ReplicaReport> replicas,
+        boolean takesGroups) {
+    /** Creates the status of a host that takes groups. */
+    public HostStatus(
+            final int hostId,
+            final String address,
+            final int zone,
+            final long uptimeMs,
+            final long cpuNs,
+            final List<ReplicaReport> replicas) {
+        this(hostId, address, zone, uptimeMs, cpuNs, replicas, true);
+    }
+}

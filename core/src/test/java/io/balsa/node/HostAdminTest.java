@@ -153,6 +153,7 @@ class HostAdminTest extends CountingHosts {
                 .set(NodeSetting.MAX_RESPONSE_BYTES, 16));
         admin().create(0, HostCall.MAX_COUNT, 1);
         add(1, 7);
+        admin().join(8, 3);
         admin().join(7, 3);
         final HostCall outdated =
                 HostCall.join(admin().survey(7).groups().get(7).get(0));
@@ -161,12 +162,33 @@ class HostAdminTest extends CountingHosts {
         assertThat(admin().remove(0, HostCall.MAX_COUNT)).isEqualTo(HostCall.MAX_COUNT);
 
         IntStream.of(1, 2).forEach(hosts::stop);
+        beforeMachine = groupId -> {
+            if (groupId == 8) {
+                throw new IllegalStateException("failed by the test");
+            }
+        };
         IntStream.of(2, 3).forEach(hosts::start);
         Spin.until(() -> hosts.host(3).groups().length == 0);
         for (final int hostId : new int[] {2, 3}) {
             assertThatThrownBy(() -> RawHostCalls.send(config(), hostId, outdated))
                     .hasMessageContaining("removed from all hosts");
         }
+    }
+
+    @Test
+    @Thorough
+    void shouldRemoveNothingWhenAHostRefusesOrTwoGroupsHaveTheId() {
+        start(2, settings -> settings.adminUsers("*"));
+        hosts.stop(2);
+        hosts.start(hosts.config(2).adminUsers("anna").build());
+        hosts.create(IntStream.of(7, 8), 1);
+        hosts.create(IntStream.of(8), 2);
+        IntStream.of(1, 2).forEach(this::addToAll);
+
+        assertThatThrownBy(() -> admin().remove(7, 1)).isInstanceOf(RequestRejectedException.class);
+        assertThatThrownBy(() -> admin().remove(8, 1)).hasMessageContaining("two groups have this id");
+
+        assertThat(replicaCounts()).containsExactly(2, 1);
     }
 
     @Test

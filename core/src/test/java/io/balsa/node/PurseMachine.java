@@ -30,6 +30,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
     volatile boolean writesParts = true;
 
     volatile boolean failsParts;
+    volatile long commandNs;
     volatile Runnable beforeWrite = () -> {};
     private Timers timers;
 
@@ -39,6 +40,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
+        LockSupport.parkNanos(commandNs);
         final Kind kind = Kind.values()[command.buffer().getByte(command.offset())];
         final int number = command.buffer().getByte(command.offset() + 1);
         if (kind == Kind.SPLIT_WITH_TIMERS) {

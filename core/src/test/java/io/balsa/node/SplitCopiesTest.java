@@ -4,7 +4,10 @@ import static io.balsa.node.CountingMachine.countOf;
 import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.ClientConfig;
 import io.balsa.client.Impairment;
+import io.balsa.client.RawHostCalls;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
@@ -14,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A split never leaves one copy, and its child needs no parent afterwards. */
@@ -58,6 +62,20 @@ class SplitCopiesTest extends SplittingHosts {
     }
 
     @Test
+    void shouldLetASlowMemberSplitByItselfDespiteInvitations() {
+        start(3, false);
+        hosts.stop(3);
+        IntStream.range(0, 20).forEach(i -> await(send(0, Kind.ADD, 0)));
+        await(send(0, Kind.SPLIT, 1));
+        commandNs = 100_000_000;
+
+        hosts.start(hosts.config(3).set(NodeSetting.APPLY_THREAD, 1).build());
+
+        Spin.until(() -> purse(3, 1) != null);
+        assertThat(purse(3, 0).coins).isEqualTo(50);
+    }
+
+    @Test
     void shouldHandOverWhileOnlyTheLeaderIsPaused() {
         start(3, false);
         await(hosts.leader(0).transferLeadership(1));
@@ -74,12 +92,12 @@ class SplitCopiesTest extends SplittingHosts {
         Spin.until(() -> admin().survey().problemOf(0).isEmpty() && hosts.metric(1, "balsa_groups_impaired") == 0);
     }
 
-    @ParameterizedTest(name = "on disk: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldGetTheChildFromTheOthersWhenThePartCannotBeWritten(final boolean isOnDisk) {
+    @ParameterizedTest(name = "failing hosts: {0}, on disk: {1}")
+    @CsvSource({"1, true", "2, false"})
+    void shouldGetTheChildFromTheOthersWhenThePartCannotBeWritten(final int failing, final boolean isOnDisk) {
         start(3, isOnDisk);
         await(hosts.leader(0).transferLeadership(1));
-        purse(1, 0).failsParts = true;
+        IntStream.rangeClosed(1, failing).forEach(id -> purse(id, 0).failsParts = true);
 
         assertThat(countOf(send(0, Kind.SPLIT, 1))).isEqualTo(50);
 
@@ -104,15 +122,64 @@ class SplitCopiesTest extends SplittingHosts {
     @Test
     void shouldNotWaitForMembersOfTheLastRelease() {
         start(3, false);
-        for (final int id : new int[] {2, 3}) {
-            hosts.stop(id);
-            hosts.start(hosts.config(id).set(NodeSetting.PEER_VERSION, 8).build());
-        }
+        holdAtVersion8(2, 3);
 
         await(send(0, Kind.SPLIT, 1));
 
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 1));
         assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
+    }
+
+    @ParameterizedTest(name = "version 8: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldKeepThePartWhenNoHostCanWriteIt(final boolean isOld) {
+        start(3, false);
+        holdAtVersion8(isOld ? new int[] {1, 2, 3} : new int[0]);
+        IntStream.of(1, 2, 3).forEach(id -> purse(id, 0).failsParts = true);
+
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+
+        Spin.until(() -> admin().survey().problemOf(0).contains("stopped by"));
+        assertThat(split).isNotDone();
+        IntStream.of(1, 2, 3).forEach(hosts::kill);
+        IntStream.of(1, 2, 3).forEach(hosts::start);
+        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
+    }
+
+    @Test
+    void shouldCreateASkippedChildWithoutInvitations() {
+        snapshotEntries = 4;
+        start(3, false);
+        holdAtVersion8(1, 2);
+        splitWithoutHost3();
+
+        hosts.start(3);
+
+        catchUp(3, 1);
+        assertThat(purse(3, 1).coins).isEqualTo(50);
+    }
+
+    private void holdAtVersion8(final int... hostIds) {
+        for (final int id : hostIds) {
+            hosts.stop(id);
+            hosts.start(hosts.config(id).set(NodeSetting.PEER_VERSION, 8).build());
+        }
+    }
+
+    @Test
+    void shouldElectALeaderWithAMemberThatHasMissedRemovedAncestors() {
+        start(3, false);
+        hosts.stop(3);
+        for (int parentId = 0; parentId < 3; parentId++) {
+            await(send(parentId, Kind.SPLIT, parentId + 1));
+            await(CompletableFuture.allOf(
+                    hosts.host(1).remove(parentId), hosts.host(2).remove(parentId)));
+        }
+        wipe(2);
+
+        hosts.start(3);
+
+        assertThat(countOf(send(3, Kind.ADD, 1))).isEqualTo(13);
     }
 
     @Test
@@ -149,8 +216,11 @@ class SplitCopiesTest extends SplittingHosts {
         start(3, false);
         admin().create(1, 1, 1);
         await(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+        final HostCall late = HostCall.of(HostCall.Operation.REMOVE, 1, 1, List.of())
+                .with(List.of(admin().survey(1).groups().get(1).get(0).logOrigin()));
         admin().remove(1, 1);
         splitWithoutHost3();
+        IntStream.of(1, 2).forEach(id -> RawHostCalls.send(ClientConfig.of(hosts.clientAddresses()), id, late));
 
         hosts.start(3);
 

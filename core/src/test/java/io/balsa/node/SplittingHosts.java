@@ -39,6 +39,7 @@ abstract class SplittingHosts {
     GroupClient client;
     int snapshotEntries = 100_000;
     volatile boolean writesParts = true;
+    volatile long commandNs;
     volatile BiConsumer<Integer, Integer> beforeMachine = (hostId, groupId) -> {};
 
     @AfterEach
@@ -79,6 +80,7 @@ abstract class SplittingHosts {
                     beforeMachine.accept(hostId, groupId);
                     final PurseMachine purse = new PurseMachine();
                     purse.writesParts = writesParts;
+                    purse.commandNs = commandNs;
                     purses.put(List.of(hostId, groupId), purse);
                     return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;
                 },

@@ -1,5 +1,6 @@
 package io.balsa.client.hosts;
 
+import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
@@ -51,7 +52,9 @@ public final class BalancePlan {
         survey.hosts().values().stream()
                 .filter(host -> host.replicas().stream().anyMatch(BalancePlan::hasFullDisk))
                 .forEach(host -> full.add(host.hostId()));
-        staying = survey.hosts().keySet().stream()
+        staying = survey.hosts().values().stream()
+                .filter(HostStatus::takesGroups)
+                .map(HostStatus::hostId)
                 .filter(id -> !leaving.contains(id) && !full.contains(id))
                 .mapToInt(id -> id)
                 .toArray();
@@ -113,7 +116,10 @@ public final class BalancePlan {
         for (final int fromId : group.now.voters()) {
             if (leaving.contains(fromId) && !moveVoter(group, fromId, toId -> true)) {
                 problems.add("group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
-                        + "; add a host" + (full.isEmpty() ? "" : ", or make room on the hosts " + full));
+                        + "; add a host"
+                        + (staying.length + leaving.size() < survey.hosts().size() || !full.isEmpty()
+                                ? ", or make room on a full one"
+                                : ""));
             }
         }
     }

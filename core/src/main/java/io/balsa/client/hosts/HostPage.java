@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * gain fields. A list of ids has its size in one byte, and a text has its length in two.
  *
  * <pre>
- *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 |
+ *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 | takes groups 1 |
  *   replica  | length 2 | groupId 4 | leaderId 4 | term 8 | commit 8 | applied 8 | origin 8 | voters | learners | joint 1 | first | problem |
  *            | cause 1 | durationMs 8 |      only if it is impaired
  * </pre>
@@ -36,7 +36,8 @@ public final class HostPage {
                 .putInt(host.hostId())
                 .putInt(host.zone())
                 .putLong(host.uptimeMs())
-                .putLong(host.cpuNs());
+                .putLong(host.cpuNs())
+                .put((byte) (host.takesGroups() ? 1 : 0));
         out.putShort(0, (short) out.position());
         for (int i = 0; i < host.replicas().size() && out.remaining() >= MAX_RECORD_BYTES; i++) {
             final ReplicaReport replica = host.replicas().get(i);
@@ -85,7 +86,14 @@ public final class HostPage {
                     getText(in),
                     getImpairment(in)));
         }
-        return new HostStatus(hostId, address, host.getInt(), host.getLong(), host.getLong(), replicas);
+        return new HostStatus(
+                hostId,
+                address,
+                host.getInt(),
+                host.getLong(),
+                host.getLong(),
+                replicas,
+                !host.hasRemaining() || host.get() != 0);
     }
 
     private static ByteBuffer nextRecord(final ByteBuffer page) {

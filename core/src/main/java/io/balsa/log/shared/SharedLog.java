@@ -184,9 +184,11 @@ public final class SharedLog implements LoopStorage {
 
     /** Returns the number in the origin mark of a group or tombstone, 0 for none. */
     public long originOf(final int groupId) {
-        return contains(groupId) || isRemoved(groupId)
-                ? get(groupId).origin.origin().number()
-                : 0;
+        return originMarkOf(groupId).origin().number();
+    }
+
+    public OriginMark originMarkOf(final int groupId) {
+        return contains(groupId) || isRemoved(groupId) ? get(groupId).origin : OriginMark.NONE;
     }
 
     /** Returns the loss mark of a group or tombstone. That of a tombstone covers all entries that the replica had. */
@@ -294,12 +296,14 @@ public final class SharedLog implements LoopStorage {
     /**
      * Records that a group was removed from all hosts. This host must have no replica of it, but needs no tombstone either.
      *
-     * @param origin number of the origin of the group's log
+     * @param origin number of the origin of the group's log, 0 if unknown
      */
     public void dissolve(final int groupId, final long origin) {
         final StoredGroup tombstone = new StoredGroup(groupId, pool);
         tombstone.setPeer(identity().nodeId(), forgottenIndexOf(groupId));
-        tombstone.origin = origin == 0 ? OriginMark.NONE : new OriginMark(new Origin(origin, 1, 1), false);
+        tombstone.origin = origin == 0 || origin == originOf(groupId)
+                ? originMarkOf(groupId)
+                : new OriginMark(new Origin(origin, 1, 1), false);
         tombstone.lostIndex = DISSOLVED;
         tombstone.isRemoved = true;
         write(tombstone);

@@ -1,6 +1,5 @@
 package io.balsa.node.host;
 
-import io.balsa.consensus.RaftStatus;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.NewGroup;
@@ -8,6 +7,7 @@ import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
 import io.balsa.node.status.PublishedStatus;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
  * <p>Threading: any loop. Each creation is an operation of {@link Groups}.
  */
 final class Children implements SplitHost {
-    /** What this host knows about the parent of a child. */
+    /** What this host knows about the parent of a child, or about an earlier ancestor. */
     private enum Parent {
         /** It has been on this disk since before the split, perhaps as a tombstone. So this host has not forgotten the child. */
         INTACT,
-        /** It receives a snapshot from before the split, so it will hand over the state without a second transfer. */
+        /** It is on its way to the split, so it will hand over the state without a second transfer. */
         APPROACHING,
         UNKNOWN
     }
@@ -55,28 +55,55 @@ final class Children implements SplitHost {
                 && child.published.get(PublishedStatus.Figure.COMMIT_INDEX) > descent.index();
     }
 
-    /** Runs on the loop of the child. The sender repeats an invitation that has no effect. */
-    void onInvitation(final Invitation invitation) {
+    /** The sender repeats an invitation that has no effect. */
+    @Override
+    public void onInvitation(final Invitation invitation) {
         final int groupId = invitation.groupId();
-        final Descent descent = invitation.descent();
         final GroupLoop loop = groups.loopOf(groupId);
-        if (groups.isChanging(groupId)
-                || loop.log().originOf(groupId) == descent.origin().number()) {
+        if (groups.isChanging(groupId)) {
             return;
         }
-        final CompletableFuture<Void> unused = groups.inTurn(
-                groupId, () -> CompletableFuture.supplyAsync(() -> parentOf(descent), groups.loopOf(descent.parentId()))
-                        .thenComposeAsync(parent -> accept(invitation, parent), loop)
-                        .exceptionallyAsync(
-                                error -> {
-                                    loop.events().enter(groupId);
-                                    NodeEvents.childLeftOut(
-                                            nodeId,
-                                            String.valueOf(GroupOperations.causeOf(error)
-                                                    .getMessage()));
-                                    return null;
-                                },
-                                loop));
+        final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> nearestKnown(invitation.lineage())
+                .thenComposeAsync(parent -> accept(invitation, parent), loop)
+                .exceptionallyAsync(
+                        error -> {
+                            loop.events().enter(groupId);
+                            NodeEvents.childLeftOut(
+                                    nodeId,
+                                    String.valueOf(
+                                            GroupOperations.causeOf(error).getMessage()));
+                            return null;
+                        },
+                        loop));
+    }
+
+    /** Adds the splits of the ancestors that this host has or had. It skips an ancestor whose loop is blocked, so that no tasks pile up. */
+    CompletableFuture<Invitation> withLineage(final Invitation invitation) {
+        final int oldestId =
+                invitation.lineage().get(invitation.lineage().size() - 1).parentId();
+        final GroupLoop loop = groups.loopOf(oldestId);
+        if (invitation.lineage().size() == Invitation.MAX_LINEAGE
+                || loop.fitness().isBlocked()) {
+            return CompletableFuture.completedFuture(invitation);
+        }
+        return CompletableFuture.supplyAsync(
+                        () -> loop.log().originMarkOf(oldestId).origin(), loop)
+                .thenComposeAsync(
+                        origin -> {
+                            final Descent earlier = Descent.of(origin);
+                            return earlier == null
+                                    ? CompletableFuture.completedFuture(invitation)
+                                    : withLineage(invitation.withEarlier(earlier));
+                        },
+                        groups.loopOf(invitation.groupId()));
+    }
+
+    private CompletableFuture<Parent> nearestKnown(final List<Descent> lineage) {
+        final Descent nearest = lineage.get(0);
+        return CompletableFuture.supplyAsync(() -> parentOf(nearest), groups.loopOf(nearest.parentId()))
+                .thenCompose(parent -> parent == Parent.UNKNOWN && lineage.size() > 1
+                        ? nearestKnown(lineage.subList(1, lineage.size()))
+                        : CompletableFuture.completedFuture(parent));
     }
 
     private Parent parentOf(final Descent descent) {
@@ -84,13 +111,11 @@ final class Children implements SplitHost {
             return Parent.UNKNOWN;
         }
         final HostedGroup parent = groups.find(descent.parentId());
-        if (parent == null || !parent.isRunning()) {
-            return Parent.INTACT;
-        }
-        final RaftStatus raft =
-                Objects.requireNonNull(parent.replica()).parts().raft().status();
-        final long awaitedIndex = raft.leaderId() == 0 ? 0 : raft.pendingSnapshotIndex();
-        return awaitedIndex > raft.commitIndex() && awaitedIndex < descent.index() ? Parent.APPROACHING : Parent.INTACT;
+        return parent != null
+                        && parent.isRunning()
+                        && Objects.requireNonNull(parent.replica()).approaches(descent.index())
+                ? Parent.APPROACHING
+                : Parent.INTACT;
     }
 
     private CompletableFuture<Void> accept(final Invitation invitation, final Parent parent) {
@@ -110,7 +135,7 @@ final class Children implements SplitHost {
         final CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
         return switch (child.placeIn(loop.log())) {
             case FREE -> create(child, loop);
-            case SETTLED -> loop.whenDurable();
+            case SETTLED -> child.start() == null ? nothing : loop.whenDurable();
             case EMPTY -> child.start() != null || child.clearsMarkIn(loop.log()) ? adopt(child, loop) : nothing;
             case REMOVED ->
                 child.start() == null

@@ -114,18 +114,19 @@ final class GroupLoop implements Chores, Executor {
         host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
     }
 
-    /** @throws IllegalStateException if the groups and tombstones of all loops take three quarters of the heap */
-    static void checkMemory(final List<GroupLoop> loops, final int groupId) {
+    /** Returns a refusal if the groups and tombstones of all loops take three quarters of the heap, or else null. */
+    static @Nullable String whyNoMemory(final List<GroupLoop> loops) {
         final long groups =
                 loops.stream().mapToLong(each -> each.log.groupCount()).sum();
         final long tombstones =
                 loops.stream().mapToLong(each -> each.log.tombstoneCount()).sum();
         final long heapBytes = Runtime.getRuntime().maxMemory();
         if (groups * GROUP_BYTES + tombstones * TOMBSTONE_BYTES >= heapBytes / 4 * 3) {
-            throw new IllegalStateException("the heap is too small for another group: groupId=" + groupId + ", groups="
+            return "the heap is too small for another group: groups="
                     + groups + ", tombstones=" + tombstones + ", heapBytes=" + heapBytes
-                    + "; raise -Xmx, or move groups to another host");
+                    + "; raise -Xmx, or move groups to another host";
         }
+        return null;
     }
 
     /**
@@ -265,6 +266,10 @@ final class GroupLoop implements Chores, Executor {
 
     PeerRouter router() {
         return router;
+    }
+
+    LoopFitness fitness() {
+        return fitness;
     }
 
     int awakeCount() {

@@ -16,8 +16,7 @@ import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.replica.ReplicaSplits;
-import io.balsa.node.replica.peers.GroupNotices;
-import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.snapshot.SnapshotDisk;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -54,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoCloseable {
+public final class Groups implements GroupAdmin, AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
         ELECTIONS(parts -> parts.counters().termsLed()),
@@ -119,7 +117,7 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
             loop.replicas().allowGroups(this::onFailure);
-            loop.router().notices().connect(this);
+            loop.router().notices().connect(new NoticeHandler(this, children, config));
             IntStream.concat(
                             IntStream.of(loop.log().groupIds()),
                             IntStream.of(loop.log().removedIds()))
@@ -157,6 +155,7 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
 
     private void recover(final ReplicaStorage storage, final List<Runnable> lastSteps) {
         final HostedGroup group = newGroup(storage.groupId(), Membership.ofVoters(storage.firstMembers()));
+        group.onStored(storage);
         listed.put(group.id, group);
         try {
             createMachine(group);
@@ -236,11 +235,6 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
                 }));
     }
 
-    @Override
-    public void onInvitation(final Invitation invitation) {
-        children.onInvitation(invitation);
-    }
-
     /** Stops an empty replica and closes its state machine. The group stays listed, and must {@link #resume}. */
     CompletableFuture<Void> suspend(final HostedGroup group) {
         return withdraw(group, group.loop.stop(group)).thenRunAsync(() -> deleteMachine(group), worker);
@@ -251,8 +245,16 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
         return add(group, split, () -> group.loop.log().open(group.id));
     }
 
+    boolean takesGroups() {
+        return GroupLoop.whyNoMemory(loops) == null
+                && loops.stream().noneMatch(loop -> loop.fitness().isFull());
+    }
+
     void checkRoom(final GroupLoop loop, final int groupId) {
-        GroupLoop.checkMemory(loops, groupId);
+        final String refusal = loop.log().contains(groupId) ? null : GroupLoop.whyNoMemory(loops);
+        if (refusal != null) {
+            throw new IllegalStateException(refusal);
+        }
         if (!loop.log().canCreate()) {
             throw new IllegalStateException("the disk is too full for a new group: groupId=" + groupId + ", data.dir="
                     + host.config().dataDirectory() + "; make room, and try again");
@@ -279,6 +281,7 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
 
     private CompletableFuture<Void> open(
             final HostedGroup group, final ReplicaStorage storage, final @Nullable NewGroup split) {
+        group.onStored(storage);
         final long baseIndex = storage.log().baseIndex();
         return group.loop
                 .whenDurable()
@@ -407,49 +410,23 @@ public final class Groups implements GroupAdmin, GroupNotices.Handler, AutoClose
         return inTurn(groupId, () -> dissolveNow(groupId, origin));
     }
 
-    private CompletableFuture<Void> dissolveNow(final int groupId, final long origin) {
+    /** Only inside an operation of the group. */
+    CompletableFuture<Void> dissolveNow(final int groupId, final long origin) {
         final GroupLoop loop = loopOf(groupId);
         final HostedGroup group = listed.get(groupId);
-        final long known = origin != 0 ? origin : loop.log().originOf(groupId);
+        final Origin own = loop.log().originMarkOf(groupId).origin();
+        if (own.number() != origin && Descent.of(own) != null) {
+            // A split has taken the id since the caller's survey.
+            return CompletableFuture.completedFuture(null);
+        }
         return (group == null ? CompletableFuture.<Void>completedFuture(null) : delete(group))
                 .thenComposeAsync(
                         none -> {
-                            loop.log().dissolve(groupId, known);
+                            loop.log().dissolve(groupId, origin);
                             loop.router().onDissolved(groupId);
                             return loop.whenDurable();
                         },
                         loop);
-    }
-
-    @Override
-    public void onDissolved(final int groupId, final long origin) {
-        if (isSameGroup(groupId, origin)) {
-            final CompletableFuture<Void> unused = inTurn(groupId, () -> {
-                if (!isSameGroup(groupId, origin)) {
-                    return CompletableFuture.completedFuture(null);
-                }
-                loopOf(groupId).events().enter(groupId);
-                NodeEvents.dissolved(nodeId);
-                return dissolveNow(groupId, origin);
-            });
-        }
-    }
-
-    /** Returns whether this host has a replica that has this origin, or that has neither an origin nor entries. */
-    private boolean isSameGroup(final int groupId, final long origin) {
-        final HostedGroup group = listed.get(groupId);
-        if (group == null || !group.loop.log().contains(groupId)) {
-            return false;
-        }
-        final long marked = group.loop.log().originOf(groupId);
-        final long own = marked != 0 ? marked : group.published.get(PublishedStatus.Figure.LOG_ORIGIN);
-        return own != 0 ? own == origin : group.loop.log().open(groupId).log().lastIndex() == 0;
-    }
-
-    @Override
-    public OptionalLong dissolvedOrigin(final int groupId) {
-        final SharedLog log = loopOf(groupId).log();
-        return log.isDissolved(groupId) ? OptionalLong.of(log.originOf(groupId)) : OptionalLong.empty();
     }
 
     private CompletableFuture<Void> delete(final HostedGroup group) {

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaParts;
@@ -32,6 +33,8 @@ public final class HostedGroup {
     private volatile @Nullable Replica replica;
     private volatile @Nullable Throwable failure;
     private volatile boolean isRunning;
+    /** The number in the origin mark when the replica was to start. An empty or failed replica publishes no origin. */
+    private volatile long storedOrigin;
 
     HostedGroup(
             final int id,
@@ -88,6 +91,16 @@ public final class HostedGroup {
 
     public boolean isRunning() {
         return isRunning;
+    }
+
+    /** Returns the number of the origin of the group's log, 0 if unknown. */
+    long origin() {
+        final long current = published.get(Figure.LOG_ORIGIN);
+        return current != 0 ? current : storedOrigin;
+    }
+
+    void onStored(final ReplicaStorage storage) {
+        storedOrigin = storage.state().readOrigin().origin().number();
     }
 
     StateMachine machine() {

@@ -33,11 +33,19 @@ final class LoopFitness implements Supplier<@Nullable Impairment> {
         }
     }
 
+    boolean isFull() {
+        return isFull;
+    }
+
+    boolean isBlocked() {
+        return calls.blockedNs() > limitNs;
+    }
+
     @Override
     public @Nullable Impairment get() {
-        final long blockedNs = calls.blockedNs();
-        if (blockedNs > limitNs) {
-            return new Impairment(Impairment.Cause.SLOW_STATE_MACHINE, TimeUnit.NANOSECONDS.toMillis(blockedNs));
+        if (isBlocked()) {
+            return new Impairment(
+                    Impairment.Cause.SLOW_STATE_MACHINE, TimeUnit.NANOSECONDS.toMillis(calls.blockedNs()));
         }
         return isFull
                 ? new Impairment(

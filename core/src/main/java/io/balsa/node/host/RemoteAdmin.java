@@ -102,7 +102,13 @@ final class RemoteAdmin implements HostDesk {
                 .map(this::report)
                 .toList();
         final HostStatus host = new HostStatus(
-                config.nodeId(), "", config.getInt(NodeSetting.ZONE), process.uptimeMs(), process.cpuNs(), replicas);
+                config.nodeId(),
+                "",
+                config.getInt(NodeSetting.ZONE),
+                process.uptimeMs(),
+                process.cpuNs(),
+                replicas,
+                groups.takesGroups());
         return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes));
     }
 
@@ -118,7 +124,7 @@ final class RemoteAdmin implements HostDesk {
                 status.get(Figure.TERM),
                 status.get(Figure.COMMIT_INDEX),
                 appliedIndex,
-                status.get(Figure.LOG_ORIGIN),
+                group.origin(),
                 IntStream.of(members.members()).filter(members::isVoter).boxed().toList(),
                 IntStream.of(members.learners()).boxed().toList(),
                 members.isJoint(),

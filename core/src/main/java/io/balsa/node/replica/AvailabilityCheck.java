@@ -84,6 +84,7 @@ final class AvailabilityCheck {
                 raft.status(),
                 apply,
                 parts.log(),
+                parts.snapshots(),
                 parts.reports()::tellLagging,
                 host.clock().nanoTime());
         status = parts.status();

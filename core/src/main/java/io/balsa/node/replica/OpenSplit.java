@@ -3,7 +3,6 @@ package io.balsa.node.replica;
 import io.balsa.apply.Split;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.quorum.JointQuorum;
 import io.balsa.consensus.quorum.VoteResult;
 import io.balsa.node.events.NodeEvents;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the consensus duty cycle.
  */
 final class OpenSplit {
-    /** Time for which a replica that could not write the child waits for the others, in election timeouts. */
-    private static final int PATIENCE = 25;
 
     final long index;
     private final int childId;
@@ -41,6 +38,8 @@ final class OpenSplit {
     private Stage heard = Stage.OPEN;
     /** One bit for the slot of each member that has stored the child. */
     private long storedMask;
+
+    private long failedMask;
 
     private @Nullable CompletableFuture<Void> storing;
     private @Nullable Throwable failure;
@@ -68,14 +67,21 @@ final class OpenSplit {
     }
 
     Stage stage() {
-        return isStored ? Stage.STORED : Stage.OPEN;
+        return isStored ? Stage.STORED : failure != null && split.isTaken() ? Stage.FAILED : Stage.OPEN;
+    }
+
+    /** A member of an older release neither reports nor invites. So only this host's own copy counts, as in that release. */
+    void onOlderMember(final int memberId) {
+        onReport(memberId, stage());
     }
 
     void onReport(final int memberId, final Stage stage) {
         heard = stage.compareTo(heard) > 0 ? stage : heard;
         final int slot = raft.membership().slotOf(memberId);
         if (slot >= 0) {
-            storedMask = stage == Stage.OPEN ? storedMask & ~(1L << slot) : storedMask | 1L << slot;
+            final long bit = 1L << slot;
+            storedMask = stage.compareTo(Stage.STORED) >= 0 ? storedMask | bit : storedMask & ~bit;
+            failedMask = stage == Stage.FAILED ? failedMask | bit : failedMask & ~bit;
         }
         // Another follower may be just as late as this one.
         if (failure == null && (stage != Stage.OPEN || memberId == raft.leaderId() || raft.role() == Role.LEADER)) {
@@ -98,24 +104,25 @@ final class OpenSplit {
         if (isComplete && (isStored || isUnwanted || failure != null)) {
             return true;
         }
-        if (failure != null && split.isTaken() && (waitTicks == 0 || isNeeded())) {
-            // The handed state can be written only once. A restart applies the command again.
-            throw new ApplyException(
-                    "a split could not create its group: newGroup=" + childId + ", index=" + index + ", cause="
-                            + failure,
-                    failure);
-        }
-        if (!isStored && waitTicks == 0) {
+        if (stage() == Stage.OPEN && waitTicks == 0) {
             failure = null;
             storing = store.get();
         }
         return false;
     }
 
-    /** Returns whether the others are no majority. */
-    private boolean isNeeded() {
-        final Membership members = raft.membership();
-        return JointQuorum.vote(members, ~(1L << members.slotOf(raft.config().nodeId())), 0) != VoteResult.WON;
+    /**
+     * Stops the replica if no voter could write the child. A restart applies the command again. One voter would be enough, because its child
+     * invites the others.
+     */
+    void requireHope() {
+        final long voters = raft.membership().incomingMask() | raft.membership().outgoingMask();
+        if (failure != null && stage() == Stage.FAILED && (voters & ~failedMask) == 0) {
+            throw new ApplyException(
+                    "a split could not create its group: newGroup=" + childId + ", index=" + index + ", cause="
+                            + failure,
+                    failure);
+        }
     }
 
     private boolean tryEnd(final CompletableFuture<Void> attempt) {
@@ -126,12 +133,13 @@ final class OpenSplit {
         try {
             attempt.join();
             isStored = true;
-            onReport(raft.config().nodeId(), Stage.STORED);
+
         } catch (final CompletionException e) {
             failure = Objects.requireNonNull(e.getCause());
             NodeEvents.splitWaits(raft.config().nodeId(), childId, failure);
-            waitTicks = (split.isTaken() ? PATIENCE : 1) * raft.config().electionTicks();
+            waitTicks = raft.config().electionTicks();
         }
+        onReport(raft.config().nodeId(), stage());
         return true;
     }
 }

@@ -150,6 +150,11 @@ public final class Replica {
         return splits;
     }
 
+    /** See {@link ReplicaSplits#approaches}. */
+    public boolean approaches(final long splitIndex) {
+        return Objects.requireNonNull(splits).approaches(splitIndex);
+    }
+
     private void tellMembers(final @Nullable Membership members) {
         if (!Objects.equals(members, toldMembers)) {
             addresses.onMembership(toldMembers, members);

@@ -4,6 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.Descent;
@@ -13,6 +14,7 @@ import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.peers.SplitHandler;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the consensus duty cycle.
  */
 public final class ReplicaSplits implements SplitHandler {
+    /** Time for which a parent without progress delays the invitation of its child, in election timeouts. */
+    private static final int PATIENCE = 5;
+
     private final ReplicaParts parts;
     private final PeerPublisher peers;
     private final ReplicaLinks links;
@@ -35,8 +40,15 @@ public final class ReplicaSplits implements SplitHandler {
     private final PastSplits past;
 
     private @Nullable OpenSplit open;
+    /** Number of the children in the state that {@link #standInForOlderMembers} has seen. */
+    private int seenChildren;
+
     private int askTicks;
     private int campaignTicks;
+
+    // The last progress that an invitation has seen.
+    private long progressIndex = -1;
+    private long progressTick;
 
     ReplicaSplits(final ReplicaParts parts, final PeerPublisher peers, final SplitHost host) {
         this.parts = parts;
@@ -86,6 +98,24 @@ public final class ReplicaSplits implements SplitHandler {
         }
     }
 
+    /** An older release sends no invitations. So this replica invites its own host to each child that a snapshot has told it of. */
+    private void standInForOlderMembers() {
+        final List<ChildGroup> children = parts.apply().splits().children();
+        while (seenChildren < children.size() && !parts.features().isAllowed(Feature.GROUP_NOTICES)) {
+            final ChildGroup child = children.get(seenChildren++);
+            // A restored log gets its origin after the splits of the old cluster. The restore has placed their groups
+            // anew.
+            if (child.memberIds().contains(parts.config().nodeId())
+                    && child.index()
+                            > parts.recovery().state().readOrigin().origin().index()) {
+                final Membership members = Membership.ofVoters(
+                        child.memberIds().stream().mapToInt(id -> id).toArray());
+                host.onInvitation(new Invitation(
+                        child.groupId(), List.of(new Descent(parts.groupId(), child.index())), members, true));
+            }
+        }
+    }
+
     private @Nullable Invitation invitationFor(final int peerId) {
         final Raft raft = parts.raft();
         final boolean isNeeded = (raft.isLeader() || raft.leaderId() == 0)
@@ -94,13 +124,39 @@ public final class ReplicaSplits implements SplitHandler {
         final Descent descent = isNeeded ? Descent.of(parts.origin().get()) : null;
         return descent == null
                 ? null
-                : new Invitation(parts.groupId(), descent, Membership.ofVoters(parts.firstMembers()), raft.isLeader());
+                : new Invitation(
+                        parts.groupId(), List.of(descent), Membership.ofVoters(parts.firstMembers()), raft.isLeader());
+    }
+
+    /** Returns whether this replica will probably apply a split, and gets nearer to it. */
+    boolean approaches(final long splitIndex) {
+        final RaftStatus raft = parts.raft().status();
+        final long appliedIndex = parts.apply().appliedIndex();
+        final boolean getsSnapshot = raft.leaderId() != 0 && raft.pendingSnapshotIndex() > raft.commitIndex();
+        if (getsSnapshot || appliedIndex != progressIndex) {
+            progressIndex = appliedIndex;
+            progressTick = parts.schedule().ticks();
+        }
+        return !hasPassed(splitIndex)
+                && raft.pendingSnapshotIndex() < splitIndex
+                && parts.schedule().ticks() - progressTick
+                        < (long) PATIENCE * raft.config().electionTicks();
+    }
+
+    private boolean hasPassed(final long splitIndex) {
+        return past.isComplete(splitIndex)
+                || splitIndex <= parts.snapshots().newestIndex()
+                || splitIndex < parts.apply().appliedIndex();
     }
 
     int doWork() {
         past.update();
         final ApplyAgent apply = parts.apply();
-        final Split split = apply.isAtHand() ? apply.splits().awaited() : null;
+        if (!apply.isAtHand()) {
+            return 0;
+        }
+        standInForOlderMembers();
+        final Split split = apply.splits().awaited();
         if (split == null) {
             return 0;
         }
@@ -135,9 +191,9 @@ public final class ReplicaSplits implements SplitHandler {
             current.onReport(parts.config().nodeId(), Stage.COMPLETE);
         }
         for (final int peerId : links.peerIds()) {
-            // An older release neither reports nor waits.
+
             if (parts.features().isBlockedBy(peerId, Feature.SPLIT_REPORTS)) {
-                current.onReport(peerId, Stage.STORED);
+                current.onOlderMember(peerId);
             }
         }
         final Stage before = current.stage();
@@ -147,6 +203,9 @@ public final class ReplicaSplits implements SplitHandler {
             for (final int peerId : links.peerIds()) {
                 peers.sendSplitStatus(peerId, split.groupId(), descent.index(), current.stage(), !isComplete);
             }
+        }
+        if (!isComplete) {
+            current.requireHope();
         }
         return isComplete;
     }
@@ -193,9 +252,7 @@ public final class ReplicaSplits implements SplitHandler {
         if (open != null && open.index == index) {
             open.onReport(from, stage);
             own = open.stage();
-        } else if (past.isComplete(index)
-                || index <= parts.snapshots().newestIndex()
-                || index < parts.apply().appliedIndex()) {
+        } else if (hasPassed(index)) {
             own = host.has(childId) ? Stage.COMPLETE : Stage.GONE;
         }
         if (isQuestion) {

@@ -26,6 +26,8 @@ public final class SnapshotWork {
     private final SnapshotKeeper keeper;
     private final SnapshotRequests requests;
     private final LogOrigin origin;
+    /** The newest snapshot when the disk last had no room to receive one; -1 if it always had. */
+    private long lackedRoomAtIndex = -1;
 
     /**
      * Creates the components that run on the consensus thread and on the snapshot thread.
@@ -126,9 +128,15 @@ public final class SnapshotWork {
         return keeper.failedIndex();
     }
 
+    /** Returns whether the disk had no room to receive a snapshot, and has stored none since. */
+    public boolean lacksRoom() {
+        return lackedRoomAtIndex == newestIndex();
+    }
+
     /** Called for each tick. */
     public void tick() {
         if (jobs.takeLackOfRoom()) {
+            lackedRoomAtIndex = newestIndex();
             keeper.onNoRoomToReceive();
         }
         keeper.tick();

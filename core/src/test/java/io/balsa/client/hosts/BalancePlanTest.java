@@ -28,6 +28,7 @@ class BalancePlanTest {
     private final List<Group> groups = new ArrayList<>();
     private final Map<Integer, Impairment> impairments = new TreeMap<>();
     private int moves;
+    private int refusingId;
 
     static IntStream seeds() {
         return IntStream.range(0, Boolean.getBoolean("balsa.thorough") ? 60 : 8);
@@ -125,6 +126,17 @@ class BalancePlanTest {
         assertThat(zones.keySet()).map(this::voters).containsExactly(1L, 4L, 4L);
     }
 
+    @Test
+    void shouldDrainPastAnEmptyHostThatTakesNoGroups() {
+        IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
+        IntStream.range(0, 4).forEach(id -> groups.add(new Group(List.of(1))));
+        refusingId = 2;
+
+        settle(Set.of(1), false);
+
+        assertThat(voters(3)).isEqualTo(4);
+    }
+
     private void scatter(final Random random, final int zoneCount) {
         IntStream.rangeClosed(1, 6 + random.nextInt(6))
                 .forEach(id -> zones.put(id, zoneCount == 0 ? 0 : 1 + random.nextInt(zoneCount)));
@@ -170,7 +182,8 @@ class BalancePlanTest {
                 IntStream.range(0, groups.size())
                         .filter(id -> groups.get(id).replicas.contains(host))
                         .mapToObj(id -> groups.get(id).report(id, host))
-                        .toList())));
+                        .toList(),
+                host != refusingId)));
         return new HostSurvey(hosts, List.of());
     }
 

@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.log.ReplicaLog;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.snapshot.SnapshotWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ public final class Fitness {
     private final RaftStatus raft;
     private final ApplyAgent apply;
     private final ReplicaLog log;
+    private final SnapshotWork snapshots;
     private final Runnable tellPeers;
     private final int electionTicks;
     private final int commandBytes;
@@ -47,11 +49,13 @@ public final class Fitness {
             final RaftStatus raft,
             final ApplyAgent apply,
             final ReplicaLog log,
+            final SnapshotWork snapshots,
             final Runnable tellPeers,
             final long startNs) {
         this.raft = raft;
         this.apply = apply;
         this.log = log;
+        this.snapshots = snapshots;
         this.tellPeers = tellPeers;
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
@@ -84,7 +88,8 @@ public final class Fitness {
         appliedIndex = apply.appliedIndex();
         isImpaired = found != null && (!(isPause(found) || found == Cause.CATCH_UP) || ticks() > electionTicks);
         if (isImpaired
-                && isHiddenFromPeers()
+                && raft.mayVote()
+                && found != Cause.STUCK_COMMITS
                 && nowNs - toldAtNs >= raft.config().heartbeatTicks() * tickNs) {
             toldAtNs = nowNs;
             tellPeers.run();
@@ -113,13 +118,17 @@ public final class Fitness {
         if (apply.isAtHand() && apply.splits().awaited() != null) {
             return Cause.SPLIT;
         }
-        if (rejectsWrites || isStateFull || (!log.whyNoRoom().isEmpty() && !log.canTake(commandBytes))) {
+        final boolean isBehind = raft.pendingSnapshotIndex() > raft.commitIndex() || isBehindLeader;
+        if (rejectsWrites
+                || isStateFull
+                || (isBehind && snapshots.lacksRoom())
+                || (!log.whyNoRoom().isEmpty() && !log.canTake(commandBytes))) {
             return Cause.FULL_DISK;
         }
         if (!raft.mayVote()) {
             return Cause.REJOIN;
         }
-        if (apply.isAwaitingRestore() || raft.pendingSnapshotIndex() > raft.commitIndex() || isBehindLeader) {
+        if (apply.isAwaitingRestore() || isBehind) {
             return Cause.CATCH_UP;
         }
         if (apply.isAtHand() && apply.exceptions().isWaiting()) {
@@ -130,14 +139,6 @@ public final class Fitness {
 
     private static boolean isPause(final @Nullable Cause found) {
         return found == Cause.SPLIT || found == Cause.UNCONFIRMED_EXCEPTION;
-    }
-
-    /** A leader sees by itself that a follower lacks entries. */
-    private boolean isHiddenFromPeers() {
-        return cause == Cause.SLOW_STATE_MACHINE
-                || cause == Cause.SPLIT
-                || cause == Cause.FULL_DISK
-                || apply.isAwaitingRestore();
     }
 
     /** Returns why the replica cannot serve, or null if it can. */

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,12 @@ public final class GroupNotices {
     /** The groups of this host. */
     public interface Handler {
         void onInvitation(Invitation invitation);
+
+        /** Adds the earlier splits that this host knows to an invitation. The future completes on the loop of the group. */
+        CompletableFuture<Invitation> withLineage(Invitation invitation);
+
+        /** Returns the groups of a loop whose replicas have failed. They have no links, but may be dissolved. */
+        int[] failedIds(int loop);
 
         /** @param origin number of the origin of the group's log, 0 if it had none */
         void onDissolved(int groupId, long origin);
@@ -79,8 +86,10 @@ public final class GroupNotices {
             replica.invitesAtNs = 0;
             for (int i = 0; i < hosts.size(); i++) {
                 final Invitation invitation = replica.invitationFor(hosts.get(i).id);
-                if (invitation != null) {
-                    send(hosts.get(i).id, invitation);
+                if (invitation != null && handler != null) {
+                    final int peerId = hosts.get(i).id;
+                    final CompletableFuture<Void> unused =
+                            handler.withLineage(invitation).thenAccept(whole -> send(peerId, whole));
                     watch(replica);
                 }
             }
@@ -93,14 +102,23 @@ public final class GroupNotices {
                         sender.begin(
                                 invitation.groupId(), InvitationEncoder.TEMPLATE_ID, InvitationEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
-                .parentId(invitation.descent().parentId())
-                .index(invitation.descent().index())
                 .leads(invitation.isFromLeader() ? 1 : 0);
+        for (int i = 0; i < Invitation.MAX_LINEAGE; i++) {
+            final Descent split =
+                    i < invitation.lineage().size() ? invitation.lineage().get(i) : new Descent(0, 0);
+            message.parentIds(i, split.parentId()).indexes(i, split.index());
+        }
         final int[] ids = Arrays.copyOf(invitation.firstMembers().voters(), InvitationEncoder.firstMembersLength());
         for (int i = 0; i < ids.length; i++) {
             message.firstMembers(i, ids[i]);
         }
         sender.send(transport, peerId);
+    }
+
+    void onConnected(final PeerHost host, final int loop) {
+        if (handler != null) {
+            IntStream.of(handler.failedIds(loop)).forEach(host.untoldGroups::addInt);
+        }
     }
 
     /** Tells a peer if a group is dissolved. Returns false if the queue is full. */
@@ -128,15 +146,16 @@ public final class GroupNotices {
                 .filter(id -> id > 0)
                 .distinct()
                 .toArray();
-        if (ids.length == 0 || PeerMessage.isOutOfRange(message.groupId(), message.parentId(), message.index() - 1)) {
+        final List<Descent> lineage = IntStream.range(0, Invitation.MAX_LINEAGE)
+                .mapToObj(i -> new Descent(message.parentIds(i), message.indexes(i)))
+                .takeWhile(split -> !PeerMessage.isOutOfRange(message.groupId(), split.parentId(), split.index() - 1))
+                .toList();
+        if (ids.length == 0 || lineage.isEmpty()) {
             return "number out of range";
         }
         if (handler != null) {
-            handler.onInvitation(new Invitation(
-                    message.groupId(),
-                    new Descent(message.parentId(), message.index()),
-                    Membership.ofVoters(ids),
-                    message.leads() != 0));
+            handler.onInvitation(
+                    new Invitation(message.groupId(), lineage, Membership.ofVoters(ids), message.leads() != 0));
         }
         return null;
     }

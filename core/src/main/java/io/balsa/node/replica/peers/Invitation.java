@@ -1,10 +1,26 @@
 package io.balsa.node.replica.peers;
 
+import io.balsa.codec.sbe.peer.InvitationEncoder;
 import io.balsa.consensus.membership.Membership;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Asks a member of the child of a split to create an empty replica. So a child needs no parent to reach its members.
  *
+ * @param lineage the split that has created the group, then the one that has created its parent, and so on. The receiver may have missed
+ *     several of them
  * @param isFromLeader false if the sender may be an outdated replica of a group that no longer exists
  */
-public record Invitation(int groupId, Descent descent, Membership firstMembers, boolean isFromLeader) {}
+public record Invitation(int groupId, List<Descent> lineage, Membership firstMembers, boolean isFromLeader) {
+    public static final int MAX_LINEAGE = InvitationEncoder.parentIdsLength();
+
+    public Descent descent() {
+        return lineage.get(0);
+    }
+
+    public Invitation withEarlier(final Descent earlier) {
+        return new Invitation(
+                groupId, Stream.concat(lineage.stream(), Stream.of(earlier)).toList(), firstMembers, isFromLeader);
+    }
+}

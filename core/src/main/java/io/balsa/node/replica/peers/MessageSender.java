@@ -2,7 +2,7 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
-import io.balsa.codec.sbe.peer.AnnouncementEncoder;
+import io.balsa.codec.sbe.peer.InvitationEncoder;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
@@ -21,7 +21,7 @@ final class MessageSender {
 
     /** Has room for the longest block. */
     private final UnsafeBuffer message =
-            new UnsafeBuffer(ByteBuffer.allocateDirect(PeerMessage.BLOCK_OFFSET + AnnouncementEncoder.BLOCK_LENGTH));
+            new UnsafeBuffer(ByteBuffer.allocateDirect(PeerMessage.BLOCK_OFFSET + InvitationEncoder.BLOCK_LENGTH));
 
     private final FrameChecksum checksum = new FrameChecksum();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();

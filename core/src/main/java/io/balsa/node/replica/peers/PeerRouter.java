@@ -173,6 +173,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         hosts.add(host);
         hostById.put(peerId, host);
         replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
+        notices.onConnected(host, loop);
         addresses.onPeerConnected(peerId);
     }
 
@@ -332,9 +333,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             } else {
                 replica.onLink(host, host.pulse(message.loop()), message.senderToken(), message.receiverToken());
             }
-        } else if (fault == null
-                && message.senderToken() != 0
-                && !notices.tryTellDissolved(host.id, message.groupId())) {
+        } else if (fault == null && !notices.tryTellDissolved(host.id, message.groupId())) {
             host.untoldGroups.addInt(message.groupId());
         }
         return fault;

@@ -2,10 +2,12 @@ package io.balsa.node.replica.peers;
 
 /** Receives how far a split has got on the other members. Threading: the loop. */
 public interface SplitHandler {
-    /** The position of a constant is its code in a message. A later stage replaces an earlier one. */
+    /** The position of a constant is its code in a message.  */
     enum Stage {
         /** The host does not have the child's state. */
         OPEN,
+        /** The host could not write that state, and cannot try again before a restart. */
+        FAILED,
         /** The child's state is durable on the host. */
         STORED,
         /** A majority has stored the child's state. */

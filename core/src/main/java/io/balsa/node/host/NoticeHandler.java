@@ -1,0 +1,65 @@
+package io.balsa.node.host;
+
+import io.balsa.log.shared.SharedLog;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.peers.GroupNotices;
+import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.status.PublishedStatus;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects the {@link GroupNotices} of other hosts with the groups of this one. Threading: the loop of each group. */
+record NoticeHandler(Groups groups, Children children, NodeConfig config) implements GroupNotices.Handler {
+    @Override
+    public void onInvitation(final Invitation invitation) {
+        children.onInvitation(invitation);
+    }
+
+    @Override
+    public CompletableFuture<Invitation> withLineage(final Invitation invitation) {
+        return children.withLineage(invitation);
+    }
+
+    @Override
+    public int[] failedIds(final int loop) {
+        return groups.all()
+                .filter(group -> group.failure() != null && groups.loopNumberOf(group.id) == loop)
+                .mapToInt(group -> group.id)
+                .toArray();
+    }
+
+    /** Without {@code admin.users}, only the host's own process may remove a replica. */
+    @Override
+    public void onDissolved(final int groupId, final long origin) {
+        if (!config.adminUsers().isEmpty()
+                && groupId >= 0
+                && (groups.find(groupId) != null || groups.isChanging(groupId))) {
+            final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> {
+                if (!isSameGroup(groupId, origin)) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                groups.loopOf(groupId).events().enter(groupId);
+                NodeEvents.dissolved(config.nodeId());
+                return groups.dissolveNow(groupId, origin);
+            });
+        }
+    }
+
+    /** Returns whether this host has a replica that has this origin, or that has neither an origin nor entries. */
+    private boolean isSameGroup(final int groupId, final long origin) {
+        final HostedGroup group = groups.find(groupId);
+        if (group == null) {
+            return false;
+        }
+        final long marked = group.loop.log().originOf(groupId);
+        final long own = marked != 0 ? marked : group.published.get(PublishedStatus.Figure.LOG_ORIGIN);
+        return own != 0 ? own == origin : group.loop.log().open(groupId).log().lastIndex() == 0;
+    }
+
+    @Override
+    public OptionalLong dissolvedOrigin(final int groupId) {
+        final SharedLog log = groups.loopOf(groupId).log();
+        return log.isDissolved(groupId) ? OptionalLong.of(log.originOf(groupId)) : OptionalLong.empty();
+    }
+}
