@@ -12,6 +12,7 @@ import io.balsa.testing.Background;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,8 +64,9 @@ final class HostOperator implements AutoCloseable {
         survey.groups().forEach((groupId, replicas) -> {
             if (replicas.get(0).isLeader()) {
                 final List<Integer> now = replicas.get(0).voters();
-                final List<Integer> before = voters.put(groupId, now);
-                moves += before == null || now.containsAll(before) ? 0 : 1;
+                final List<Integer> before = Objects.requireNonNullElse(
+                        voters.put(groupId, now), replicas.get(0).firstMembers());
+                moves += now.containsAll(before) ? 0 : 1;
             }
             if (survey.hosts().containsKey(hostId)
                     && replicas.get(0).hasMember(hostId)
