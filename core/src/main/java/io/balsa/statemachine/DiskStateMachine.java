@@ -71,7 +71,8 @@ public interface DiskStateMachine extends StateMachine {
 
     /**
      * Returns whether the disk of this node has too little room for the state to grow. A leader asks after {@link #canTake} has rejected a
-     * command. While the result is true, it tries to hand over to another node. The method must be as fast as {@code canTake}.
+     * command. While the result is true, it tries to hand over to another node. Each node also asks now and then, for its status.
+     * The method must be as fast as {@code canTake}.
      */
     default boolean isDiskFull() {
         return false;

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.GroupClient;
+import io.balsa.client.HostAdmin;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
@@ -102,6 +104,8 @@ class GroupIsolationTest extends CountingHosts {
             flood.offer(bad, 300);
             Spin.until(() -> counters.backPressure() > 0);
             assertGoodGroupWorks();
+            final HostAdmin admin = HostAdmin.of(ClientConfig.of(hosts.clientAddresses()));
+            Spin.until(() -> admin.survey().problemOf(BAD).contains("the state machine is behind or hangs"));
         });
 
         await(status.get(0));
