@@ -204,6 +204,8 @@
                 <compileSourceRoot>${project.basedir}/src/main/module</compileSourceRoot>
               </compileSourceRoots>
               <multiReleaseOutput>true</multiReleaseOutput>
+              <!-- Otherwise its own output counts as a changed dependency, and every build compiles all other modules again. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
             </configuration>
           </execution>
         </executions>
