@@ -115,7 +115,7 @@ class RunCommandTest {
         RunCommand.tell(directory, false, new PrintStream(said, true, StandardCharsets.UTF_8));
 
         final String text = said.toString(StandardCharsets.UTF_8);
-        assertThat(text).contains("16 outstanding", "FAILED: rate missed", "NOT VALID", "more lines in the report");
+        assertThat(text).contains("closed-16", "87.5%", "FAILED: rate missed", "NOT VALID", "more lines in the report");
         assertThat(text.lines())
                 .hasSizeLessThanOrEqualTo(24)
                 .allMatch(line -> line.length() <= 100 || line.startsWith("report: "));

@@ -1,7 +1,6 @@
 package io.balsa.bench.compare;
 
 import io.balsa.bench.cluster.Topology;
-import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.Workloads;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
@@ -30,12 +29,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -45,14 +44,10 @@ import java.util.stream.Stream;
  * <p>Threading: one thread.
  */
 public final class LoadComparison {
-    /** A cluster rests for at most two turns of the other. That is less than the silence after which nodes reconnect. */
-    private static final double TURN_SECONDS = 0.8;
-    /** The unmeasured start of a turn, as a share of its measured part. It fills the pipeline and the caches. */
-    private static final double LEAD_SHARE = 0.25;
+    /** Short turns give both clusters the same machine. A cluster must also rest for less than the silence after which nodes reconnect. */
+    private static final double TURN_SECONDS = 0.5;
     /** A turn lasts for at least this many delays between two nodes. */
-    private static final int TURN_DELAYS = 20;
-    /** Shortest time for the turns of a pair of starts. Beyond it, another start tells more than further turns do. */
-    private static final double PAIR_SECONDS = 30;
+    private static final int TURN_DELAYS = 25;
 
     /** The profile, the workload and the topology. The history compares only loads that agree in these. */
     private final String setup;
@@ -102,6 +97,7 @@ public final class LoadComparison {
             final LoadArm armB,
             final boolean resumes)
             throws IOException, InterruptedException {
+        final List<LoadSpec> loads = loads(armA, armB);
         final String builds = armA.identity() + armB.identity();
         final Optional<ComparisonDirectory> earlier =
                 resumes ? ComparisonDirectory.latest(comparisons, builds, settings.values()) : Optional.empty();
@@ -114,25 +110,23 @@ public final class LoadComparison {
         final List<String> remarks = earlier.isPresent() ? directory.read().remarks() : List.of();
         directory.writeBuilds(builds);
         ForkFile.dropUnfinishedLine(directory.forksFile());
-        // The fewest pairs run even if their warm-ups alone exceed the time.
-        final double plannedSeconds = Math.max(
-                seconds, (earlier.isPresent() ? 1 : Starts.FEWEST_PAIRS) * 2 * ClusterTurns.warmupSeconds(settings));
+        final int first = 1
+                + directory.readForks().stream()
+                        .mapToInt(ForkRecord::block)
+                        .max()
+                        .orElse(-1);
+        final PairPlan plan = new PairPlan(seconds, Math.max(1, Starts.FEWEST_PAIRS - first));
         System.out.printf(
-                "%s%s against %s under load; takes about %.0f s; results in %s%n",
+                "%s%s against %s under load; takes at most %.0f s; results in %s%n",
                 earlier.isPresent() ? "continued: " : resumes ? "nothing to resume, so a new comparison starts: " : "",
                 armB.build().label(),
                 armA.build().label(),
-                plannedSeconds,
+                seconds,
                 directory.path());
-        final Progress progress =
-                new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
+        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
-            int pair = directory.readForks().stream()
-                    .mapToInt(ForkRecord::block)
-                    .max()
-                    .orElse(-1);
-            for (boolean hasNext = true; hasNext; ) {
-                pair++;
+            boolean hasNext = true;
+            for (int pair = first; hasNext; pair++) {
                 final double fromSeconds = progress.elapsedSeconds();
                 turns.start(List.of(cluster(armA, directory, pair), cluster(armB, directory, pair)));
                 final Map<String, Environment.Jvm> jvms = turns.round(StartedArm::jvm);
@@ -152,7 +146,16 @@ public final class LoadComparison {
                         List.of(),
                         remarks,
                         false));
-                hasNext = measure(turns, loads(armA, armB), directory, pair, progress, fromSeconds);
+                final Map<String, WarmupRecord> warmups = turns.warmUp(loads, plan.warmUntil(fromSeconds));
+                final PairPlan.Rest rest = plan.afterWarmup(pair - first + 1, fromSeconds, progress.elapsedSeconds());
+                progress.phase(
+                        "pair %d of at most %d: turns".formatted(pair + 1, pair + 1 + rest.pairs()),
+                        rest.turnSeconds(),
+                        seconds - progress.elapsedSeconds());
+                final List<Map<String, StartTurns>> starts =
+                        measure(turns, loads, warmups, rest.turnSeconds(), progress);
+                save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
+                hasNext = rest.pairs() > 0;
             }
             final ComparisonRecord found =
                     Judgement.of(directory.read().remarking(turns.remarks()), directory.readForks(), NoiseHistory.NONE);
@@ -165,57 +168,53 @@ public final class LoadComparison {
         }
     }
 
-    /** Warms up and measures a pair of starts. Returns whether another pair should follow. */
-    private boolean measure(
+    /** Gives a warm pair its turns. Returns them for each load, by the names of the arms. */
+    private static List<Map<String, StartTurns>> measure(
             final ClusterTurns turns,
             final List<LoadSpec> loads,
+            final Map<String, WarmupRecord> warmups,
+            final double turnSeconds,
+            final Progress progress)
+            throws IOException, InterruptedException {
+        final List<Map<String, StartTurns>> all = new ArrayList<>();
+        final double beginSeconds = progress.elapsedSeconds();
+        for (final LoadSpec load : loads) {
+            final Map<String, StartTurns> starts = new TreeMap<>();
+            warmups.forEach((name, warmup) -> starts.put(name, new StartTurns(load, warmup)));
+            all.add(starts);
+            final double untilSeconds = beginSeconds + turnSeconds * all.size() / loads.size();
+            double fromSeconds;
+            do {
+                fromSeconds = progress.elapsedSeconds();
+                // The order of the arms is balanced after two rounds.
+                for (int round = 0; round < 2; round++) {
+                    turns.round(arm ->
+                            Objects.requireNonNull(starts.get(arm.name())).measure(arm));
+                }
+            } while (2 * progress.elapsedSeconds() - fromSeconds < untilSeconds);
+            turns.round(arm -> Objects.requireNonNull(starts.get(arm.name())).readStages(arm));
+        }
+        return all;
+    }
+
+    private void save(
+            final List<Map<String, StartTurns>> loads,
             final ComparisonDirectory directory,
             final int pair,
-            final Progress progress,
-            final double fromSeconds)
-            throws IOException, InterruptedException {
-        final Map<String, WarmupRecord> warmups = turns.warmUp(loads);
-        final double warmSeconds = progress.elapsedSeconds() - fromSeconds;
-        final double leftSeconds = seconds - progress.elapsedSeconds();
-        final int further = Math.max(Starts.FEWEST_PAIRS - pair - 1, furtherPairs(leftSeconds, warmSeconds));
-        // Even if the time is over, a pair gets enough turns. Otherwise its noise would spoil the other pairs.
-        final double loadSeconds =
-                Math.max(Math.min(PAIR_SECONDS, warmSeconds / 4), (leftSeconds - further * warmSeconds) / (further + 1))
-                        / loads.size();
-        for (final LoadSpec load : loads) {
-            final double beginSeconds = progress.elapsedSeconds();
-            progress.phase(
-                    "pair %d of %d: turns of %s".formatted(pair + 1, pair + 1 + further, load.name()),
-                    loadSeconds,
-                    Math.max(seconds - beginSeconds, further * warmSeconds));
-            final Map<String, StartTurns> starts = new HashMap<>();
-            warmups.forEach((name, warmup) -> starts.put(name, new StartTurns(load, warmup)));
-            // The order of the arms is balanced after each second round.
-            for (int round = 0;
-                    round == 0 || round % 2 == 1 || progress.elapsedSeconds() - beginSeconds < loadSeconds;
-                    round++) {
-                turns.round(
-                        arm -> Objects.requireNonNull(starts.get(arm.name())).measure(arm));
-            }
+            final double pairSeconds)
+            throws IOException {
+        int order = directory.readForks().size();
+        for (final Map<String, StartTurns> starts : loads) {
             final List<StartTurns> both = List.copyOf(starts.values());
             both.get(0).pairWith(both.get(1));
             both.get(1).pairWith(both.get(0));
-            final double share =
-                    (warmSeconds / loads.size() + progress.elapsedSeconds() - beginSeconds) / starts.size();
-            final AtomicInteger order = new AtomicInteger(directory.readForks().size());
-            for (final ForkRecord start : turns.round(arm -> Objects.requireNonNull(starts.get(arm.name()))
-                            .toRecord(arm, setup, pair, order.getAndIncrement(), share))
-                    .values()) {
-                ForkFile.append(directory.forksFile(), start);
+            for (final Map.Entry<String, StartTurns> start : starts.entrySet()) {
+                ForkFile.append(
+                        directory.forksFile(),
+                        start.getValue()
+                                .toRecord(start.getKey(), setup, pair, order++, pairSeconds / loads.size() / 2));
             }
         }
-        return further > 0;
-    }
-
-    /** Returns how many more pairs fit into the time that is left after the warm-up of the current pair. */
-    private static int furtherPairs(final double leftSeconds, final double warmSeconds) {
-        final double turnSeconds = Math.min(PAIR_SECONDS, warmSeconds);
-        return (int) Math.max(0, (leftSeconds - turnSeconds) / (warmSeconds + turnSeconds));
     }
 
     private List<LoadSpec> loads(final LoadArm... arms) {
@@ -227,12 +226,11 @@ public final class LoadComparison {
                 .distinct()
                 .map(name -> {
                     final int size = Integer.parseInt(name.substring(name.indexOf('-') + 1));
-                    final Arrivals arrivals = name.startsWith("open")
-                            ? LoadSpec.open(name, settings, size, turnSeconds).arrivals()
-                            : null;
-                    return new LoadSpec(
-                            name, arrivals == null ? size : 0, arrivals, LEAD_SHARE * turnSeconds, turnSeconds);
+                    return name.startsWith("open")
+                            ? LoadSpec.open(name, settings, size, 0)
+                            : new LoadSpec(name, size, null, 0, 0);
                 })
+                .map(load -> load.slice(turnSeconds))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.bench.compare;
 
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.StartedArm;
@@ -41,6 +42,12 @@ final class StartTurns {
         return turn;
     }
 
+    /** Reads the stage times, before the next load overwrites them on the node. Returns this object. */
+    StartTurns readStages(final StartedArm arm) {
+        arm.stages(turns).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
+        return this;
+    }
+
     /** Notes how much the ratios to the other start of the pair depend on single rounds. This is the jackknife. */
     void pairWith(final StartTurns other) {
         final int rounds = turns.size();
@@ -71,15 +78,18 @@ final class StartTurns {
     }
 
     /** @param seconds this record's share of the time of its pair, with start and warm-up */
-    ForkRecord toRecord(
-            final StartedArm arm, final String profile, final int pair, final int order, final double seconds) {
+    ForkRecord toRecord(final String arm, final String profile, final int pair, final int order, final double seconds) {
         if (latencies.getTotalCount() == 0) {
             throw new IllegalStateException("no command was answered in the measured time: load=" + load.name());
         }
         final double cpuNs = turns.stream().mapToDouble(Turn::cpuNs).sum();
         details.put(
                 Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
-        arm.stages(turns).forEach((stage, ns) -> details.put(Starts.STAGE + stage, Math.rint(ns)));
+        final Outcomes outcomes = turns.stream()
+                .map(turn -> turn.sent().outcomes())
+                .reduce(Outcomes::plus)
+                .orElseThrow();
+        details.put(Starts.REJECTED, outcomes.rejected() / (double) outcomes.operations());
         final Map<String, Double> percentiles = new LinkedHashMap<>();
         for (final Percentile percentile : Percentile.values()) {
             percentiles.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));
@@ -88,7 +98,7 @@ final class StartTurns {
                 ForkRecord.SCHEMA_VERSION,
                 pair,
                 order,
-                arm.name(),
+                arm,
                 "Cluster." + load.name(),
                 Map.of("profile", profile),
                 Starts.UNIT,

@@ -52,6 +52,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private int answeredKind;
     private long requests;
     private long requestBytes;
+    private long rejected;
     private long allPolledNs = System.nanoTime();
     private volatile Client awaited;
     private volatile boolean isWoken;
@@ -87,6 +88,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         load++;
         requests = 0;
         requestBytes = 0;
+        rejected = 0;
     }
 
     /**
@@ -224,6 +226,11 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     @Override
     public int answeredKind() {
         return answeredKind;
+    }
+
+    /** Returns how many operations since {@link #begin} have ended with a rejection that the workload allows. */
+    public long rejected() {
+        return rejected;
     }
 
     /** Returns the mean length of the requests since {@link #begin}. */
@@ -386,6 +393,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
                 // Report an operation once, even if the workload has sent another request before it threw.
                 ofLoad = -1;
                 answeredKind = kind;
+                if (failure == null && status != ResponseStatus.OK) {
+                    rejected++;
+                }
                 handler.onAnswer(
                         tag,
                         failure != null && kind >= 0 && kinds.size() > 1 ? kinds.get(kind) + ": " + failure : failure);

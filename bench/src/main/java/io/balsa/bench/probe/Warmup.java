@@ -4,6 +4,7 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ public final class Warmup {
     /** Highest share of the processor time at which the compiler counts as idle. */
     public static final double IDLE_COMPILER_SHARE = 0.03;
 
+    /** Highest share of the compiler in a measured load. It is higher, because one late compilation weighs more in a light load. */
+    private static final double WARM_COMPILER_SHARE = 0.05;
+
     private static final double STEADY_RISE = 0.05;
     private static final double FULL_SPEED = 0.9;
     private static final int WINDOW = 5;
@@ -33,6 +37,8 @@ public final class Warmup {
     private final List<Double> rates = new ArrayList<>();
     /** The reading before the first slice, and one after each slice. */
     private final List<ProcessUse> uses = new ArrayList<>();
+
+    private BooleanSupplier isLate = () -> false;
 
     /**
      * Starts a warm-up.
@@ -58,6 +64,22 @@ public final class Warmup {
                 before);
     }
 
+    /** Returns whether a load ran on warm code, given the compiler's share in it. An unknown share counts as warm. */
+    public static boolean isWarm(final @Nullable Double compilerShare) {
+        return compilerShare == null || compilerShare <= WARM_COMPILER_SHARE;
+    }
+
+    /** Also ends this warm-up when the command has no more time for it. Returns this object. */
+    public Warmup until(final BooleanSupplier late) {
+        isLate = late;
+        return this;
+    }
+
+    /** Returns the time under load that is left until the limit. */
+    public double spareSeconds() {
+        return (mostSlices - rates.size()) * sliceSeconds;
+    }
+
     /** Returns the length of a slice, at most one second. */
     public double sliceSeconds() {
         return sliceSeconds;
@@ -65,7 +87,7 @@ public final class Warmup {
 
     /** Returns an estimate of the duration, for progress reports. */
     public double plannedSeconds() {
-        return Math.min((double) mostSlices, (leastSlices + mostSlices) / 2.0) * sliceSeconds;
+        return Math.min((double) mostSlices, leastSlices + (mostSlices - leastSlices) / 3.0) * sliceSeconds;
     }
 
     /** Records the rate of a slice, and what the processes have used in total at its end. */
@@ -76,7 +98,9 @@ public final class Warmup {
 
     /** Returns whether the processes are warm, or the limit is reached. */
     public boolean isOver() {
-        return rates.size() >= mostSlices || (rates.size() >= leastSlices && unsettled() == null);
+        return rates.size() >= mostSlices
+                || isLate.getAsBoolean()
+                || (rates.size() >= leastSlices && unsettled() == null);
     }
 
     /** Returns why the processes are not warm yet; null if they are. */
@@ -120,7 +144,10 @@ public final class Warmup {
                 null,
                 compilerSeconds,
                 "the warm-up reached its limit of %.1f s, and %s; to measure warm code, raise %s"
-                        .formatted(seconds, reason, BenchSetting.WARMUP_LIMIT_SECONDS.key()));
+                        .formatted(
+                                seconds,
+                                reason,
+                                rates.size() < mostSlices ? "--minutes" : BenchSetting.WARMUP_LIMIT_SECONDS.key()));
     }
 
     /** Returns the end of the first slice at full speed. The following slices must keep that speed on average. */

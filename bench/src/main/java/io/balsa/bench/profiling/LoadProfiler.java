@@ -1,6 +1,7 @@
 package io.balsa.bench.profiling;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
@@ -9,6 +10,7 @@ import io.balsa.bench.run.LoadSender;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.LocalSender;
 import io.balsa.bench.run.SentLoad;
+import io.balsa.bench.run.WarmLoads;
 import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Profiler;
 import io.balsa.compare.platform.Progress;
@@ -28,11 +30,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoadProfiler implements AutoCloseable {
     private final ProcessCluster cluster;
+    private final ClusterWatch watch;
     private final LoadSender sender;
     private final int outstanding;
 
-    private LoadProfiler(final ProcessCluster cluster, final LoadSender sender, final int outstanding) {
+    private LoadProfiler(
+            final ProcessCluster cluster, final ClusterWatch watch, final LoadSender sender, final int outstanding) {
         this.cluster = cluster;
+        this.watch = watch;
         this.sender = sender;
         this.outstanding = outstanding;
     }
@@ -62,9 +67,10 @@ public final class LoadProfiler implements AutoCloseable {
         try {
             cluster.start();
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
-            sender.warmUp(cluster, profile.settings(), outstanding, List.of(), progress);
+            final ClusterWatch watch = cluster.watch();
+            WarmLoads.of(cluster, watch, sender, progress).warmUp(profile.settings(), outstanding, List.of());
             progress.finish();
-            return new LoadProfiler(cluster, sender, outstanding);
+            return new LoadProfiler(cluster, watch, sender, outstanding);
         } catch (final RuntimeException | IOException | InterruptedException e) {
             cluster.close();
             throw e;
@@ -135,6 +141,7 @@ public final class LoadProfiler implements AutoCloseable {
 
     @Override
     public void close() {
+        watch.close();
         sender.close();
         cluster.close();
     }

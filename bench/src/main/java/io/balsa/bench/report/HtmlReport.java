@@ -61,9 +61,9 @@ public final class HtmlReport {
         parts.put("closed", section(tables.closedLoops(), "closed loops", unmeasured));
         parts.put("open", section(tables.openLoops(), "open loops", unmeasured));
         parts.put("operations", section(tables.operations(), "kinds of operation", new ArrayList<>()));
-        parts.put("stageBars", StageBars.render(stages));
+        parts.put("stageBars", StageBars.render(run, stages));
         parts.put("stages", section(StageTables.summary(run, stages), "stage times", unmeasured));
-        parts.put("stageLatencies", details(StageTables.latencies(stages)));
+        parts.put("stageLatencies", details(StageTables.latencies(run, stages)));
         parts.put("knee", section(tables.knee(), "the knee", unmeasured));
         // A run without events is a good result. So do not list an empty table of events as "not measured".
         parts.put("events", tables.events().rows().isEmpty() ? "" : section(tables.events()));
@@ -71,8 +71,8 @@ public final class HtmlReport {
         parts.put("benchmarks", section(tables.benchmarks(), "benchmarks", unmeasured));
         parts.put("flames", flames.isEmpty() ? "" : "<h3>Flame graphs</h3>\n" + FlameLinks.list(flames));
         parts.put("machine", section(tables.machine()));
-        parts.put("environment", section(tables.environment()));
-        parts.put("settings", section(tables.settings()));
+        parts.put("environment", details(tables.environment()));
+        parts.put("settings", details(tables.settings()));
         parts.put(
                 "unmeasured",
                 unmeasured.isEmpty()

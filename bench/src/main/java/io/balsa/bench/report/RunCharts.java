@@ -8,7 +8,6 @@ import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.compare.report.Chart;
-import io.balsa.compare.report.Format;
 import io.balsa.compare.report.PercentileCurve;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -121,8 +120,9 @@ final class RunCharts {
             series.add(ofNumbers("p99.9", loads, numbers -> numbers.response().p999Ns()));
         }
         final List<Chart.Mark> marks = loads.stream()
-                .filter(load -> load.numbers() == null)
-                .map(load -> new Chart.Mark(load.ratePerSecond(), "failed"))
+                .filter(load -> load.numbers() == null || label(load).endsWith(Validity.MARK))
+                .map(load ->
+                        new Chart.Mark(load.ratePerSecond(), load.numbers() == null ? "failed" : Validity.MARK.strip()))
                 .toList();
         return new Chart("open", "rates", "Open loop: latency by rate", x, series, limitMs(), marks);
     }
@@ -198,9 +198,7 @@ final class RunCharts {
         return limitMs();
     }
 
-    private static String label(final LoadRecord load) {
-        return load.kind() == LoadRecord.Kind.CLOSED
-                ? Format.count(load.outstanding()) + " outstanding"
-                : Format.count(load.ratePerSecond()) + "/s";
+    private String label(final LoadRecord load) {
+        return Validity.label(run, load.name());
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Writes a run as JUnit XML for a build server. There is one test case for each load, each kill of the leader, and each
@@ -66,8 +68,11 @@ public final class RunJUnit {
                 "",
                 String.format(
                         Locale.ROOT,
-                        "%.0f commands/s, p50 %.3f ms, p99 %.3f ms",
+                        "%.0f commands/s%s, p50 %.3f ms, p99 %.3f ms",
                         numbers.commandsPerSecond(),
+                        Optional.ofNullable(load.outcomes())
+                                .map(Outcomes::suffix)
+                                .orElse(""),
                         numbers.response().p50Ns() / NS_PER_MS,
                         numbers.response().p99Ns() / NS_PER_MS));
     }

@@ -3,6 +3,7 @@ package io.balsa.bench.report;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.jmh.PathOrder;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.result.ClusterRecord;
@@ -21,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,40 +71,15 @@ final class RunTables {
 
     /** Loads with a fixed number of outstanding commands. */
     Table closedLoops() {
-        final Table table = loadTable("Closed loop: latency in ms" + durability(), "outstanding", "commands/s");
-        for (final LoadRecord load : run.loads()) {
-            if (load.kind() == LoadRecord.Kind.CLOSED) {
-                final LoadRecord.Numbers numbers = load.numbers();
-                addLoad(
-                        table,
-                        load,
-                        Format.count(load.outstanding()),
-                        numbers == null ? NONE : Format.count(numbers.commandsPerSecond()));
-            }
-        }
-        return table;
+        return loads(LoadRecord.Kind.CLOSED, "Closed loop: latency in ms" + durability());
     }
 
     /** Loads at fixed rates. */
     Table openLoops() {
-        final Table table = loadTable(
+        return loads(
+                LoadRecord.Kind.OPEN,
                 "Open loop: latency in ms" + durability()
-                        + ". Latency counts from the intended time of sending, service time from the actual time",
-                "rate/s",
-                "commands/s",
-                "service p50");
-        for (final LoadRecord load : run.loads()) {
-            if (load.kind() == LoadRecord.Kind.OPEN) {
-                final LoadRecord.Numbers numbers = load.numbers();
-                addLoad(
-                        table,
-                        load,
-                        Format.count(load.ratePerSecond()),
-                        numbers == null ? NONE : Format.count(numbers.commandsPerSecond()),
-                        numbers == null ? NONE : Format.ms(numbers.service().p50Ns()));
-            }
-        }
-        return table;
+                        + ". Latency counts from the intended time of sending, service time from the actual time");
     }
 
     /** The kinds of operation in each load. */
@@ -122,7 +100,7 @@ final class RunTables {
                 numbers.operations()
                         .forEach((kind, latency) -> table.row(Stream.concat(
                                         Stream.of(
-                                                load.name(),
+                                                Validity.label(run, load.name()),
                                                 kind,
                                                 Format.count(latency.count() / load.measuredSeconds())),
                                         Stream.of(
@@ -153,37 +131,47 @@ final class RunTables {
         };
     }
 
-    /** Creates a table of loads. The given columns come first, then the columns common to all loads. */
-    private static Table loadTable(final String title, final String... first) {
-        return new Table(
-                title,
-                Stream.concat(
-                                Stream.of(first),
-                                Stream.of(
-                                        "p50",
-                                        "p90",
-                                        "p99",
-                                        "p99.9",
-                                        "max",
-                                        "p50/limit",
-                                        "p99/limit",
-                                        "hiccup p99",
-                                        "CPU us/cmd",
-                                        "compiler",
-                                        "alloc B/cmd",
-                                        "syncs/cmd"))
-                        .toArray(String[]::new));
+    private Table loads(final LoadRecord.Kind kind, final String title) {
+        final String columns = (kind == LoadRecord.Kind.OPEN ? "service p50," : "")
+                + "p50,p90,p99,p99.9,max,p50/limit,p99/limit,hiccup p99,CPU us/cmd,compiler,alloc B/cmd,syncs/cmd";
+        return loads(title, columns, load -> load.kind() == kind, this::figures);
     }
 
-    /** Adds a row that starts with the given cells. */
-    private void addLoad(final Table table, final LoadRecord load, final String... first) {
-        final LoadRecord.Numbers numbers = load.numbers();
-        if (numbers == null) {
-            table.remarkRow(FAILED + load.failure(), first[0]);
-            return;
+    /**
+     * Returns a table of loads. Each row starts with the rate, and the shares of rejected and failed operations.
+     *
+     * @param columns names of the further columns, separated by commas
+     */
+    Table loads(
+            final String title,
+            final String columns,
+            final Predicate<LoadRecord> isShown,
+            final BiFunction<LoadRecord, LoadRecord.Numbers, List<String>> figures) {
+        final Table table = new Table(title, ("<load,commands/s,rejected,failed," + columns).split(",", -1));
+        for (final LoadRecord load : run.loads().stream().filter(isShown).toList()) {
+            final LoadRecord.Numbers numbers = load.numbers();
+            final Outcomes outcomes = load.outcomes();
+            final List<String> row = new ArrayList<>(List.of(
+                    Validity.label(run, load.name()),
+                    numbers == null ? NONE : Format.count(numbers.commandsPerSecond()),
+                    outcomes == null ? NONE : outcomes.share(outcomes.rejected()),
+                    outcomes == null ? NONE : outcomes.share(outcomes.failed())));
+            if (numbers == null) {
+                table.remarkRow(FAILED + load.failure(), row.toArray(String[]::new));
+            } else {
+                row.addAll(figures.apply(load, numbers));
+                table.row(row.toArray(String[]::new));
+            }
         }
+        return table;
+    }
+
+    private List<String> figures(final LoadRecord load, final LoadRecord.Numbers numbers) {
         final LatencySummary response = numbers.response();
-        final List<String> row = new ArrayList<>(List.of(first));
+        final List<String> row = new ArrayList<>();
+        if (load.kind() == LoadRecord.Kind.OPEN) {
+            row.add(Format.ms(numbers.service().p50Ns()));
+        }
         row.addAll(List.of(
                 Format.ms(response.p50Ns()),
                 Format.ms(response.p90Ns()),
@@ -197,7 +185,7 @@ final class RunTables {
                 share(numbers.compilerShare()),
                 Format.digits(numbers.allocatedBytesPerCommand()),
                 Format.digits(numbers.syncsPerCommand())));
-        table.row(row.toArray(String[]::new));
+        return row;
     }
 
     private static String hiccup(final LoadRecord.Numbers numbers) {
@@ -221,7 +209,7 @@ final class RunTables {
                 final long slowSyncNs =
                         load.events().stream().mapToLong(ClusterEvent::tookNs).sum();
                 table.row(
-                        load.name(),
+                        Validity.label(run, load.name()),
                         Format.count(count(load, ClusterEvent.Kind.COLLECTION)),
                         Long.toString(load.events().stream()
                                 .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION)
@@ -333,7 +321,7 @@ final class RunTables {
                 .toList()) {
             final Double error = micro.scoreError();
             table.row(
-                    micro.name(),
+                    Validity.label(micro),
                     parameters(micro.parameters()),
                     Format.digits(micro.score()),
                     digits(error),

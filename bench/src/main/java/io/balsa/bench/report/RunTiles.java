@@ -2,6 +2,7 @@ package io.balsa.bench.report;
 
 import io.balsa.bench.jmh.HarnessAllocation;
 import io.balsa.bench.jmh.PathOrder;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.result.FailoverRecord;
@@ -55,19 +56,17 @@ final class RunTiles {
         final List<LoadRecord> closed = measured(LoadRecord.Kind.CLOSED);
         final List<LoadRecord> open = measured(LoadRecord.Kind.OPEN);
         if (!closed.isEmpty()) {
-            final LoadRecord single = closed.get(0);
-            latencies(single, single.outstanding() + " outstanding");
+            latencies(closed.get(0));
             final LoadRecord most = closed.get(closed.size() - 1);
             tile(
-                    most.outstanding() + " outstanding",
+                    Validity.label(run, most.name()) + ", rate",
                     Format.count(numbers(most).commandsPerSecond()) + "/s",
                     compared(
-                            Format.digits(numbers(most).cpuMicrosPerCommand()) + " µs CPU per command",
+                            Format.digits(numbers(most).cpuMicrosPerCommand()) + " µs CPU per command" + outcomes(most),
                             most,
                             "throughput"));
         } else if (!open.isEmpty()) {
-            final LoadRecord fastest = open.get(open.size() - 1);
-            latencies(fastest, Format.count(fastest.ratePerSecond()) + "/s");
+            latencies(open.get(open.size() - 1));
         }
     }
 
@@ -78,12 +77,20 @@ final class RunTiles {
                 .toList();
     }
 
-    private void latencies(final LoadRecord load, final String name) {
+    private static String outcomes(final LoadRecord load) {
+        return Optional.ofNullable(load.outcomes()).map(Outcomes::suffix).orElse("");
+    }
+
+    private void latencies(final LoadRecord load) {
+        final String name = Validity.label(run, load.name());
         final LoadRecord.Numbers numbers = numbers(load);
         final String multiple = numbers.limitMultipleP50() == null
                 ? "nodes elsewhere"
                 : LimitMultiple.of(run, load, numbers.response().p50Ns()) + " the limit";
-        tile(name + ", median", Format.time(numbers.response().p50Ns()), compared(multiple, load, "p50"));
+        tile(
+                name + ", median",
+                Format.time(numbers.response().p50Ns()),
+                compared(multiple + outcomes(load), load, "p50"));
         tile(
                 name + ", p99",
                 Format.time(numbers.response().p99Ns()),
@@ -107,7 +114,7 @@ final class RunTiles {
     private void warmup() {
         final WarmupRecord warmup = run.cluster().warmup();
         if (warmup != null) {
-            final Double seconds = warmup.fullSpeedSeconds();
+            final Double seconds = Validity.of(run).cold().isEmpty() ? warmup.fullSpeedSeconds() : null;
             final Double compiler = warmup.compilerSeconds();
             tile(
                     "time to full speed",
@@ -179,7 +186,8 @@ final class RunTiles {
     }
 
     private static String html(final Tile tile) {
-        return "<div class=\"tile\"><span>" + HtmlTables.escape(tile.name()) + "</span><b>"
-                + HtmlTables.escape(tile.value()) + "</b><i>" + HtmlTables.escape(tile.remark()) + "</i></div>\n";
+        return "<div class=\"tile" + (tile.name().contains(Validity.MARK) ? " doubted" : "") + "\"><span>"
+                + HtmlTables.escape(tile.name()) + "</span><b>" + HtmlTables.escape(tile.value()) + "</b><i>"
+                + HtmlTables.escape(tile.remark()) + "</i></div>\n";
     }
 }

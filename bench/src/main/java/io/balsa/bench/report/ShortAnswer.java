@@ -3,7 +3,6 @@ package io.balsa.bench.report;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
-import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
@@ -33,13 +32,16 @@ public final class ShortAnswer {
             end.addAll(wrap("", tile.name() + ": " + tile.value() + " (" + tile.remark() + ")"));
         }
         final Validity validity = Validity.of(run);
-        end.add(validity.standing() + (validity.isGood() ? ": " + validity.sentence() : ":"));
+        end.add(validity.standing()
+                + (validity.isGood()
+                        ? ": " + validity.sentence()
+                        : validity.isComplete() ? ": figures with" + Validity.MARK + " are less reliable" : ":"));
         end.addAll(fit(
                 validity.reasons().stream()
                         .flatMap(reason -> wrap("  - ", reason).stream())
                         .toList(),
                 REASON_LINES));
-        final Table table = run.loads().isEmpty() ? benchmarks(run) : loads(run, tables.durability());
+        final Table table = run.loads().isEmpty() ? benchmarks(run) : loads(run, tables);
         final List<String> start = table.rows().isEmpty()
                 ? List.of()
                 : TextTables.render(table, COLUMNS).lines().toList();
@@ -49,39 +51,17 @@ public final class ShortAnswer {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static Table loads(final RunRecord run, final String conditions) {
-        final Table table = new Table(
-                "Profile " + run.profile() + conditions,
-                "<load",
-                "commands/s",
-                "p50",
-                "p99",
-                "p99.9",
-                "p50/limit",
-                "CPU us/cmd");
-        for (final LoadRecord load : run.loads()) {
-            final LoadRecord.Numbers numbers = load.numbers();
-            if (numbers == null) {
-                table.remarkRow("FAILED: " + load.failure(), name(load));
-                continue;
-            }
-            final LatencySummary latency = numbers.response();
-            table.row(
-                    name(load),
-                    Format.count(numbers.commandsPerSecond()),
-                    Format.time(latency.p50Ns()),
-                    Format.time(latency.p99Ns()),
-                    Format.time(latency.p999Ns()),
-                    LimitMultiple.of(run, load, latency.p50Ns()),
-                    Format.digits(numbers.cpuMicrosPerCommand()));
-        }
-        return table;
-    }
-
-    private static String name(final LoadRecord load) {
-        return load.kind() == LoadRecord.Kind.CLOSED
-                ? load.outstanding() + " outstanding"
-                : Format.count(load.ratePerSecond()) + "/s";
+    private static Table loads(final RunRecord run, final RunTables tables) {
+        return tables.loads(
+                "Profile " + run.profile() + tables.durability(),
+                "p50,p99,p99.9,p50/limit,CPU us/cmd",
+                load -> true,
+                (load, numbers) -> List.of(
+                        Format.time(numbers.response().p50Ns()),
+                        Format.time(numbers.response().p99Ns()),
+                        Format.time(numbers.response().p999Ns()),
+                        LimitMultiple.of(run, load, numbers.response().p50Ns()),
+                        Format.digits(numbers.cpuMicrosPerCommand())));
     }
 
     private static Table benchmarks(final RunRecord run) {
@@ -89,7 +69,7 @@ public final class ShortAnswer {
         run.benchmarks()
                 .forEach(one -> table.row(
                         Format.digits(one.score()) + " " + one.unit(),
-                        one.name() + (one.parameters().isEmpty() ? "" : one.parameters())));
+                        Validity.label(one) + (one.parameters().isEmpty() ? "" : one.parameters())));
         return table;
     }
 
@@ -101,7 +81,7 @@ public final class ShortAnswer {
             if (numbers != null) {
                 lines.clear();
                 numbers.operations()
-                        .forEach((kind, latency) -> lines.add(kind + " at " + name(load) + ": "
+                        .forEach((kind, latency) -> lines.add(kind + " at " + load.name() + ": "
                                 + (latency.count() == 0
                                         ? "none"
                                         : "p50 " + Format.time(latency.p50Ns()) + ", p99 "

@@ -1,5 +1,6 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.result.StageRecord;
 import io.balsa.bench.result.StagesRecord;
 import io.balsa.compare.report.Format;
@@ -29,7 +30,7 @@ final class StageBars {
             new Band("slowest 0.1%", List.of(99.9, 100.0)));
 
     /** Renders a colour key and the bars of each load; empty if there are no stage times. */
-    static String render(final StagesRecord stages) {
+    static String render(final RunRecord run, final StagesRecord stages) {
         if (stages.loads().isEmpty()) {
             return "";
         }
@@ -44,14 +45,14 @@ final class StageBars {
         }
         html.append("</p>\n<div class=\"charts two\">\n");
         for (final StageRecord load : stages.loads()) {
-            appendFigure(html, load);
+            appendFigure(html, Validity.label(run, load.load()), load);
         }
         return html.append("</div>\n").toString();
     }
 
-    private static void appendFigure(final StringBuilder html, final StageRecord load) {
+    private static void appendFigure(final StringBuilder html, final String name, final StageRecord load) {
         html.append("<figure class=\"stages\"><figcaption>")
-                .append(HtmlTables.escape(load.load()))
+                .append(HtmlTables.escape(name))
                 .append("</figcaption>\n");
         for (final Band band : WATERFALL) {
             final StageRecord.Group group = load.group(band.bounds());

@@ -31,9 +31,10 @@ final class StageTables {
                         + " the client, in the network, and waiting for the leader to read the request",
                 columns.toArray(String[]::new));
         for (final StageRecord load : stages.loads()) {
-            addRow(table, load, "all", outside(run, load), load.group(StageRecord.ALL));
-            addRow(table, load, "typical", NONE, load.group(StageRecord.TYPICAL));
-            addRow(table, load, "slowest 1%", NONE, load.group(StageRecord.SLOWEST));
+            final String name = Validity.label(run, load.load());
+            addRow(table, name, "all", outside(run, load), load.group(StageRecord.ALL));
+            addRow(table, name, "typical", NONE, load.group(StageRecord.TYPICAL));
+            addRow(table, name, "slowest 1%", NONE, load.group(StageRecord.SLOWEST));
         }
         return table;
     }
@@ -56,22 +57,18 @@ final class StageTables {
 
     private static void addRow(
             final Table table,
-            final StageRecord load,
+            final String load,
             final String commands,
             final String outside,
             final StageRecord.Group group) {
         final List<String> cells = new ArrayList<>(List.of(
-                load.load(),
-                commands,
-                Format.count(group.commands()),
-                outside,
-                Format.ms(Math.round(group.totalNs()))));
+                load, commands, Format.count(group.commands()), outside, Format.ms(Math.round(group.totalNs()))));
         group.partsNs().forEach(partNs -> cells.add(Format.ms(Math.round(partNs))));
         table.row(cells.toArray(String[]::new));
     }
 
     /** Latency of each stage, over all sampled commands of each load. */
-    static Table latencies(final StagesRecord stages) {
+    static Table latencies(final RunRecord run, final StagesRecord stages) {
         final Table table = new Table(
                 "Latency of each stage in ms, for all sampled commands",
                 "<load",
@@ -83,10 +80,11 @@ final class StageTables {
                 "p99.9",
                 "max");
         for (final StageRecord load : stages.loads()) {
+            final String name = Validity.label(run, load.load());
             for (final StageRecord.Part part : load.parts()) {
-                addLatency(table, load.load(), part.parallel() ? "own " + part.name() : part.name(), part.latency());
+                addLatency(table, name, part.parallel() ? "own " + part.name() : part.name(), part.latency());
             }
-            addLatency(table, load.load(), "total", load.total());
+            addLatency(table, name, "total", load.total());
         }
         return table;
     }

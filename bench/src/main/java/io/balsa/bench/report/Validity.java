@@ -1,6 +1,8 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.bench.result.LoadRecord;
+import io.balsa.bench.result.MicroRecord;
 import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunRecord;
 import java.util.List;
@@ -14,12 +16,37 @@ import java.util.stream.Stream;
  * @param remarks ways in which the machine distorted some results
  * @param cold why the code may not have been warm
  */
-record Validity(List<String> defects, List<String> remarks, Optional<String> cold) {
+record Validity(List<String> defects, List<String> remarks, List<String> cold) {
+    /** Follows the name of each figure that a remark doubts. */
+    static final String MARK = " (?)";
+
     static Validity of(final RunRecord run) {
         return new Validity(
                 run.defects(),
                 Remarks.of(run),
-                Optional.ofNullable(run.cluster().warmup()).map(WarmupRecord::remark));
+                Stream.concat(Remarks.ofCold(run.loads()).stream(), ofWarmup(run).stream())
+                        .toList());
+    }
+
+    /** Returns the remark on a warm-up that ended too early. It concerns every load. */
+    private static Optional<String> ofWarmup(final RunRecord run) {
+        return Optional.ofNullable(run.cluster().warmup())
+                .map(WarmupRecord::remark)
+                .filter(remark -> !remark.equals(Remarks.ofCold(run.loads()).orElse("")));
+    }
+
+    /** Returns the name of a load, with the mark if its figures are doubted. */
+    static String label(final RunRecord run, final String load) {
+        final boolean isDoubted = run.loads().stream()
+                .filter(one -> one.name().equals(load))
+                .map(LoadRecord::numbers)
+                .anyMatch(numbers -> numbers != null
+                        && (!Remarks.isQuiet(numbers) || ofWarmup(run).isPresent()));
+        return isDoubted ? load + MARK : load;
+    }
+
+    static String label(final MicroRecord benchmark) {
+        return benchmark.name() + (Remarks.isQuiet(benchmark) ? "" : MARK);
     }
 
     boolean isComplete() {
@@ -36,7 +63,7 @@ record Validity(List<String> defects, List<String> remarks, Optional<String> col
         if (!isComplete()) {
             return "NOT VALID";
         }
-        if (remarks.isEmpty() && cold.isPresent()) {
+        if (remarks.isEmpty() && !cold.isEmpty()) {
             return "VALID, BUT THE CODE MAY BE COLD";
         }
         return remarks.isEmpty() ? "VALID" : "COMPLETE, BUT THE MACHINE WAS BUSY";
@@ -44,14 +71,12 @@ record Validity(List<String> defects, List<String> remarks, Optional<String> col
 
     /** Explains the verdict. */
     String sentence() {
+        final String marked = remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + MARK + " are less reliable.";
         return switch (defects.size()) {
             case 0 ->
-                remarks.isEmpty()
-                        ? "Everything in the profile was measured, and the machine was quiet."
-                        : "Everything in the profile was measured. The results named below are less reliable, and are"
-                                + " not added to the history.";
-            case 1 -> "There is one problem. All other results are still usable.";
-            default -> "There are " + defects.size() + " problems. All other results are still usable.";
+                "Everything in the profile was measured" + (isGood() ? ", and the machine was quiet." : "." + marked);
+            case 1 -> "There is one problem. All other results are still usable." + marked;
+            default -> "There are " + defects.size() + " problems. All other results are still usable." + marked;
         };
     }
 

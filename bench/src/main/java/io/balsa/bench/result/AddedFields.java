@@ -58,6 +58,7 @@ final class AddedFields {
             load.put("arrivals", open ? "CONSTANT" : null);
         }
         putNull(load, "arrivalSeed");
+        putNull(load, "outcomes");
         if (!load.has("events")) {
             load.putArray("events");
         }

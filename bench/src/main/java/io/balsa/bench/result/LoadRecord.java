@@ -2,6 +2,7 @@ package io.balsa.bench.result;
 
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.stats.LatencySummary;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param startSeconds start of the measured part, counted from the start of the run
  * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit. The limit is the time that
  *     the hardware alone needs for a commit
+ * @param outcomes how the operations ended; null in older runs
  * @param failure why there are no numbers, or null
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
@@ -39,6 +41,7 @@ public record LoadRecord(
         double measuredSeconds,
         double startSeconds,
         String probe,
+        @Nullable Outcomes outcomes,
         @Nullable String failure,
         @Nullable Numbers numbers,
         List<ClusterEvent> events,

@@ -1,15 +1,17 @@
 package io.balsa.bench.result;
 
 import io.balsa.bench.probe.Disturbance;
+import io.balsa.bench.probe.Warmup;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results that were distorted because the machine was busy. These results are shown with a remark and are not added to the history.
+ * Finds results that were distorted by a busy machine or by the compiler. They are shown with a remark, and not added to the history.
  */
 public final class Remarks {
     /**
@@ -30,9 +32,11 @@ public final class Remarks {
 
     private Remarks() {}
 
-    /** Returns whether a load got the processor time that it needed. Also returns true if that is unknown. */
+    /** Returns whether a load got the processor time that it needed, and ran on warm code. Also returns true if that is unknown. */
     public static boolean isQuiet(final LoadRecord.Numbers load) {
-        return atMost(load.refusedShare(), MOST_REFUSED) && atMost(load.othersShare(), MOST_OTHERS);
+        return atMost(load.refusedShare(), MOST_REFUSED)
+                && atMost(load.othersShare(), MOST_OTHERS)
+                && Warmup.isWarm(load.compilerShare());
     }
 
     /** Returns whether a benchmark's score is stable and the hypervisor withheld almost no processor time. */
@@ -78,6 +82,21 @@ public final class Remarks {
         add(remarks, SHARED, shared);
         add(remarks, "scores that did not become stable (use more forks and longer iterations)", unsettled);
         return remarks;
+    }
+
+    /** Returns the remark that names the loads in which the compiler was still working. */
+    public static Optional<String> ofCold(final List<LoadRecord> loads) {
+        final List<String> cold = new ArrayList<>();
+        for (final LoadRecord load : loads) {
+            final LoadRecord.Numbers numbers = load.numbers();
+            if (numbers != null && !Warmup.isWarm(numbers.compilerShare())) {
+                name(cold, load.name(), numbers.compilerShare(), 0);
+            }
+        }
+        return cold.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the compiler still used processor time: " + String.join(", ", cold)
+                        + "; to measure warm code, raise warmup.seconds");
     }
 
     /**

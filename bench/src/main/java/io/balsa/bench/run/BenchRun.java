@@ -20,6 +20,7 @@ import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LimitSpread;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.result.StagesRecord;
@@ -190,7 +191,7 @@ public final class BenchRun {
                 environment.commit(),
                 environment.dirty(),
                 durable,
-                measured,
+                Remarks.ofCold(records).map(measured::unsettled).orElse(measured),
                 told,
                 regressions,
                 settings.values(),
@@ -288,9 +289,9 @@ public final class BenchRun {
             measured = new ClusterRecord(measured.form(), measured.nodes(), phases.warmUp());
             for (final LoadSpec spec : plan.closedLoops()) {
                 if (RunPlan.isSingle(spec)) {
-                    look("before one outstanding");
+                    look("before " + spec.name());
                     runLoad(phases, spec);
-                    look("after one outstanding");
+                    look("after " + spec.name());
                 } else {
                     runLoad(phases, spec);
                 }
@@ -298,8 +299,8 @@ public final class BenchRun {
             for (final LoadSpec spec : plan.openLoops()) {
                 if (isOutOfReach(spec)) {
                     progress.result(
-                            "skipped %,d/s: too near to this workload's throughput, or above; set open.rates to try it"
-                                    .formatted(spec.ratePerSecond()));
+                            "skipped %s: too near to this workload's throughput, or above; set open.rates to try it"
+                                    .formatted(spec.name()));
                 } else {
                     runLoad(phases, spec);
                 }
@@ -332,15 +333,14 @@ public final class BenchRun {
         saveUnfinished();
         final String failure = load.sent().shortfall();
         final LatencySummary response = load.summary(spec.name());
-        progress.result(
-                failure != null
+        progress.result("%,.0f commands/s%s, "
+                        .formatted(
+                                load.sent().commandsPerSecond(),
+                                load.sent().outcomes().suffix())
+                + (failure != null
                         ? "FAILED: " + failure
-                        : "%,.0f commands/s, p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
-                                .formatted(
-                                        load.sent().commandsPerSecond(),
-                                        response.p50Ns() / 1e6,
-                                        response.p99Ns() / 1e6,
-                                        response.p999Ns() / 1e6));
+                        : "p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
+                                .formatted(response.p50Ns() / 1e6, response.p99Ns() / 1e6, response.p999Ns() / 1e6)));
     }
 
     private void runFailovers(final ProcessCluster cluster) throws IOException, InterruptedException {

@@ -24,7 +24,6 @@ import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Threading: one thread.
  */
 public final class LoadPhases implements AutoCloseable {
-    private static final int WARMUP_RATE = 1_000;
+
     /** How long to wait until a node has written the time that commands spent in each stage. A node writes these times every 100 ms. */
     private static final long STAGES_WRITTEN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -61,6 +60,7 @@ public final class LoadPhases implements AutoCloseable {
     private final RunDirectory directory;
     private final Progress progress;
     private final LoadSender sender;
+    private final WarmLoads warm;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
     /**
@@ -82,16 +82,18 @@ public final class LoadPhases implements AutoCloseable {
         this.progress = progress;
         sender = LoadSender.open(cluster, settings, directory.nodes(), progress::tick);
         watch = cluster.watch();
+        warm = WarmLoads.of(cluster, watch, sender, progress);
     }
 
     WarmupRecord warmUp() throws IOException, InterruptedException {
         final List<LoadSpec> others = new ArrayList<>(LoadSpec.closedLoops(settings));
-        // A high rate could overload a cold cluster.
-        LoadSpec.openLoops(settings).stream()
-                .min(Comparator.comparingInt(LoadSpec::ratePerSecond))
-                .ifPresent(open ->
-                        others.add(LoadSpec.open("warmup", settings, Math.min(WARMUP_RATE, open.ratePerSecond()), 0)));
-        return sender.warmUp(cluster, settings, LoadSpec.warmupOutstanding(settings), others, progress);
+        final int most = LoadSpec.warmupOutstanding(settings);
+        others.removeIf(load -> load.outstanding() == most);
+        others.addAll(LoadSpec.openLoops(settings));
+        if (KneeSweep.isWanted(settings)) {
+            others.add(LoadSpec.open("knee", settings, settings.integer(BenchSetting.KNEE_FROM), 0));
+        }
+        return warm.warmUp(settings, most, others);
     }
 
     /**
@@ -104,12 +106,17 @@ public final class LoadPhases implements AutoCloseable {
         final Arrivals arrivals = spec.arrivals();
         progress.phase(
                 arrivals == null
-                        ? "closed loop, %,d outstanding".formatted(spec.outstanding())
-                        : "open loop, %,d/s%s"
+                        ? "%s: %,d outstanding".formatted(spec.name(), spec.outstanding())
+                        : "%s: %,d per second%s"
                                 .formatted(
+                                        spec.name(),
                                         spec.ratePerSecond(),
                                         arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : ""),
                 spec.totalSeconds());
+        return warm.measure(spec, () -> measure(spec));
+    }
+
+    private MeasuredLoad measure(final LoadSpec spec) throws IOException, InterruptedException {
         final double startSeconds = progress.elapsedSeconds() + spec.warmupSeconds();
         final String hlog = RunDirectory.hlog(spec.name());
         final Future<SentLoad> load =

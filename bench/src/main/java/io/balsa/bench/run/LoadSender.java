@@ -1,17 +1,12 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
-import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.probe.ProcessUse;
-import io.balsa.bench.probe.Warmup;
-import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,47 +44,6 @@ public interface LoadSender extends AutoCloseable {
     /** Returns the processor time that a cluster and this sender have used so far. */
     default ProcessUse useWith(final BenchCluster cluster) {
         return cluster.use();
-    }
-
-    /**
-     * Sends a closed loop until the nodes and this sender are warm, or the limit in the settings is reached.
-     *
-     * <p>The JVM discards compiled code when it takes a branch for the first time. So each slice also has a status query, an unmeasured
-     * start, and a moment of one of the other loads that will be measured.
-     *
-     * @throws IllegalStateException if commands fail
-     */
-    default WarmupRecord warmUp(
-            final BenchCluster cluster,
-            final BenchSettings settings,
-            final int outstanding,
-            final List<LoadSpec> others,
-            final Progress progress)
-            throws IOException, InterruptedException {
-        final Warmup warmup = Warmup.of(settings, useWith(cluster));
-        progress.phase("warm-up, %,d outstanding".formatted(outstanding), warmup.plannedSeconds());
-        final double tenth = warmup.sliceSeconds() / 10;
-        final LoadSpec main = new LoadSpec("warmup", outstanding, null, tenth, 7 * tenth);
-        try (ClusterWatch watch = cluster.watch()) {
-            for (int slice = 0; !warmup.isOver(); slice++) {
-                final LoadSpec other = others.isEmpty() ? main : others.get(slice % others.size());
-                rateOf(new LoadSpec("warmup", other.outstanding(), other.arrivals(), tenth, tenth), cluster);
-                watch.awaitLeader(Duration.ofSeconds(10));
-                warmup.onSlice(rateOf(main, cluster), useWith(cluster));
-                progress.tick();
-            }
-        }
-        progress.result(warmup.result().describe());
-        return warmup.result();
-    }
-
-    private double rateOf(final LoadSpec slice, final BenchCluster cluster) throws IOException, InterruptedException {
-        final SentLoad sent = send(slice, null);
-        cluster.check();
-        if (sent.failure() != null) {
-            throw new IllegalStateException("the warm-up failed: " + sent.failure());
-        }
-        return sent.commandsPerSecond();
     }
 
     /** Disconnects the clients in this JVM. Other JVMs end with their cluster. */

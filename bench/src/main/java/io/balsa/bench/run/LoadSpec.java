@@ -62,6 +62,22 @@ public record LoadSpec(
         return new LoadSpec(name, outstanding, null, warmupSeconds, seconds);
     }
 
+    /** Returns this load with another total length. The first fifth is not measured; it fills the pipeline and the caches. */
+    public LoadSpec slice(final double totalSeconds) {
+        return new LoadSpec(name, outstanding, arrivals, totalSeconds / 5, totalSeconds * 4 / 5);
+    }
+
+    LoadSpec atMost(final double rate) {
+        return arrivals == null || ratePerSecond() <= rate
+                ? this
+                : new LoadSpec(
+                        name,
+                        0,
+                        new Arrivals(arrivals.kind(), (int) Math.max(1, rate), arrivals.seed()),
+                        warmupSeconds,
+                        seconds);
+    }
+
     LoadRecord.Kind kind() {
         return arrivals == null ? LoadRecord.Kind.CLOSED : LoadRecord.Kind.OPEN;
     }

@@ -8,6 +8,7 @@ import io.balsa.bench.load.LoadGenerator;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.OpenLoop;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.load.Pacer;
 import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.probe.HiccupWatch;
@@ -134,6 +135,10 @@ public final class LocalSender implements LoadSender {
         return new SentLoad(
                 result.answeredPerSecond(),
                 generator.completed(),
+                new Outcomes(
+                        generator.completed() + result.unanswered(),
+                        port.rejected(),
+                        result.refused() + result.unanswered()),
                 usedNs,
                 port.meanRequestBytes(),
                 histograms,

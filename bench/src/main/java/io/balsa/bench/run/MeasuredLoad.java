@@ -65,6 +65,7 @@ public record MeasuredLoad(
                 spec.seconds(),
                 startSeconds,
                 nearest.name(),
+                sent.outcomes(),
                 failure,
                 failure == null ? numbers(here ? nearest.limit().sharedDiskNs() : null) : null,
                 events,

@@ -1,5 +1,6 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.compare.fork.LatencyHistogram;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record SentLoad(
         double commandsPerSecond,
         long completed,
+        Outcomes outcomes,
         long cpuNs,
         int commandBytes,
         Map<String, String> histograms,
@@ -41,6 +43,7 @@ public record SentLoad(
         return new SentLoad(
                 commandsPerSecond + other.commandsPerSecond,
                 completed + other.completed,
+                outcomes.plus(other.outcomes),
                 cpuNs + other.cpuNs,
                 commandBytes,
                 sums,

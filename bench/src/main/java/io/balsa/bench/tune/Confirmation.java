@@ -118,8 +118,8 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
         final Objective metric = verdict.metric();
         final Estimate estimate = verdict.estimate();
         final List<String> ends =
-                Stream.of(estimate.low(), estimate.high()).map(metric::change).toList();
-        return metric.figure() + " " + metric.change(estimate.effect()) + " (" + ends.get(0) + " to " + ends.get(1)
+                Stream.of(estimate.low(), estimate.high()).map(Percent::signed).toList();
+        return metric.figure() + " " + Percent.signed(estimate.effect()) + " (" + ends.get(0) + " to " + ends.get(1)
                 + ", margin " + Percent.around(verdict.band().change()) + ", n " + estimate.n() + "): "
                 + verdict.outcome();
     }

@@ -1,6 +1,5 @@
 package io.balsa.bench.tune;
 
-import io.balsa.compare.verdict.Percent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +11,10 @@ import java.util.stream.Collectors;
  */
 public enum Objective {
     /** Commands per second in a closed loop. */
-    THROUGHPUT("throughput", "commands/s") {
+    THROUGHPUT("throughput", "rate (as time)") {
         @Override
         double cost(final Figures figures) {
             return -Math.log(figures.commandsPerSecond());
-        }
-
-        @Override
-        public String change(final double cost) {
-            return Percent.signed(-cost);
         }
     },
     /** The 99th percentile of the response time at a fixed rate. It serves a {@link Goal}, so it may cost throughput and processor time. */
@@ -68,14 +62,6 @@ public enum Objective {
 
     /** Returns the cost: the logarithm of the value to minimise. */
     abstract double cost(Figures figures);
-
-    /**
-     * Formats a difference of two costs as a change of the figure in percent. A positive value such as {@code +4.7%} means a higher figure:
-     * more commands per second, or more time.
-     */
-    public String change(final double cost) {
-        return Percent.signed(cost);
-    }
 
     /** Returns the name that the command line uses. */
     public String word() {

@@ -1,6 +1,7 @@
 package io.balsa.bench.tune;
 
 import io.balsa.compare.verdict.Estimate;
+import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.SignedRank;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,8 +122,8 @@ final class Race {
                 final double[] behind = behind(name, leader);
                 final Estimate estimate = SignedRank.of(behind, CONFIDENCE);
                 if (estimate.low() > 0) {
-                    runner(name).dropped = "worse than " + leader + " by "
-                            + Objective.BALANCED.change(estimate.effect()) + " after " + rounds + " rounds";
+                    runner(name).dropped = "worse than " + leader + " by " + Percent.signed(estimate.effect())
+                            + " after " + rounds + " rounds";
                 }
             }
         }

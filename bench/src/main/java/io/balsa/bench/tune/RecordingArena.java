@@ -49,8 +49,9 @@ final class RecordingArena implements Arena {
     private static String words(final Figures figures) {
         return String.format(
                 Locale.ROOT,
-                "%,.0f commands/s, p99.9 %.2f ms, %.1f us CPU per command",
+                "%,.0f commands/s, p99 %.2f ms, p99.9 %.2f ms, %.1f us CPU per command",
                 figures.commandsPerSecond(),
+                figures.p99Ns() / NS_PER_MS,
                 figures.p999Ns() / NS_PER_MS,
                 figures.cpuMicrosPerCommand());
     }

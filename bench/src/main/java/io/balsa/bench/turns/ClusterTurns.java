@@ -1,6 +1,7 @@
 package io.balsa.bench.turns;
 
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
@@ -16,6 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,13 +28,13 @@ import java.util.stream.Stream;
  * <p>Threading: one thread. After Ctrl-C, each cluster ends its own processes.
  */
 public final class ClusterTurns extends TurnEngine<StartedArm> {
-    private static final double NOTABLE_COMPILER_SHARE = 0.1;
 
     private final BenchSettings settings;
     private final Path dataPlace;
     private final Progress progress;
     private final List<Disturbance> disturbances = new ArrayList<>();
     private final List<WarmupRecord> warmups = new ArrayList<>();
+    private final Map<String, Outcomes> outcomes = new TreeMap<>();
     private boolean isWarming;
     private ProcessUse measured = ProcessUse.NONE;
 
@@ -54,7 +58,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
                     ProcessCluster.create(dataPlace, Files.createDirectories(arm.logs()), arm.cluster());
             StartedArm started = null;
             try {
-                started = new StartedArm(arm, cluster, settings, progress::tick, this::onTurn);
+                started = new StartedArm(arm, cluster, settings, progress::tick, turn -> onTurn(arm.name(), turn));
                 return started;
             } finally {
                 if (started == null) {
@@ -73,21 +77,27 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
      * @return the warm-up of each arm, by name
      */
     public Map<String, WarmupRecord> warmUp(final List<LoadSpec> loads) throws IOException, InterruptedException {
-        progress.phase("warm up until compiler and rate have settled", size() * warmupSeconds(settings));
+        return warmUp(loads, Double.POSITIVE_INFINITY);
+    }
+
+    /** Like {@link #warmUp(List)}, but ends at the latest when the progress has reached the given time. */
+    public Map<String, WarmupRecord> warmUp(final List<LoadSpec> loads, final double untilSeconds)
+            throws IOException, InterruptedException {
+        final BooleanSupplier isLate = () -> progress.elapsedSeconds() >= untilSeconds;
+        progress.phase(
+                "warm up until compiler and rate have settled",
+                Math.min(size() * warmupSeconds(settings), Math.max(0, untilSeconds - progress.elapsedSeconds())));
         isWarming = true;
-        final Map<String, WarmupRecord> over = settle(use -> Warmup.of(settings, use), true, (arm, sliceSeconds) -> {
-            double rates = 0;
-            for (final LoadSpec load : loads) {
-                final double seconds = sliceSeconds / loads.size();
-                rates += arm.measure(
-                                new LoadSpec(
-                                        "warmup", load.outstanding(), load.arrivals(), seconds / 5, seconds * 4 / 5),
-                                null)
-                        .sent()
-                        .commandsPerSecond();
-            }
-            return rates;
-        });
+        final Map<String, WarmupRecord> over =
+                settle(use -> Warmup.of(settings, use).until(isLate), true, (arm, sliceSeconds) -> {
+                    double rates = 0;
+                    for (final LoadSpec load : loads) {
+                        rates += arm.measure(load.slice(sliceSeconds / loads.size()), null)
+                                .sent()
+                                .commandsPerSecond();
+                    }
+                    return rates;
+                });
         isWarming = false;
         over.forEach((name, warmup) -> progress.result(name + ": " + warmup.describe()));
         warmups.addAll(over.values());
@@ -99,14 +109,15 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
         return Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
     }
 
-    private void onTurn(final Turn turn) {
+    private void onTurn(final String arm, final Turn turn) {
         if (!isWarming) {
+            outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
             disturbances.add(turn.disturbance());
             measured = measured.plus(new ProcessUse(turn.cpuNs(), turn.compilerNs()));
         }
     }
 
-    /** Returns what has distorted the turns so far, one line each: a busy machine, or code that was not warm. */
+    /** Returns what has distorted the turns so far, one line each: a busy machine, code that was not warm, or rejections. */
     public List<String> remarks() {
         final List<String> remarks = new ArrayList<>();
         Remarks.ofLoads(disturbances).forEach(remark -> remarks.add("the machine was busy: " + remark));
@@ -117,8 +128,13 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
             remarks.add(cold.size() + " of " + warmups.size() + " clusters were not warm: " + cold.get(0));
         }
         final Double share = measured.compilerShare();
-        if (share != null && share > NOTABLE_COMPILER_SHARE) {
+        if (share != null && !Warmup.isWarm(share)) {
             remarks.add("the compiler used " + Format.share(share) + " of the processor time in the measured turns");
+        }
+        if (outcomes.values().stream().anyMatch(arm -> arm.rejected() > 0)) {
+            final StringJoiner shares = new StringJoiner(", ", "the rates include rejected operations: ", "");
+            outcomes.forEach((name, arm) -> shares.add(name + " " + arm.share(arm.rejected())));
+            remarks.add(shares.toString());
         }
         return remarks;
     }

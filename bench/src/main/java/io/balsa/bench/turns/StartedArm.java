@@ -107,7 +107,7 @@ public final class StartedArm implements TurnEngine.Participant {
         final SentLoad sent =
                 client.send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
         if (sent.failure() != null) {
-            throw new IllegalStateException(load.name() + ": " + sent.failure());
+            throw new IllegalStateException(load.name() + sent.outcomes().suffix() + ": " + sent.failure());
         }
         final Optional<ProcessorTime> machine = ProcessorTime.read();
         final ProcessUse use = cluster.use().since(useBefore);

@@ -108,6 +108,8 @@ class WorkloadPortTest {
                         1_000_000);
             }
             assertThat(tags).doesNotHaveDuplicates().allMatch(tag -> tag < OPERATIONS);
+            assertThat(port.rejected())
+                    .isBetween(machine instanceof Tally ? 1L : 0L, machine instanceof Tally ? OPERATIONS / 4L : 0L);
             assertThat(kinds).hasSameElementsAs(port.kinds());
         }
     }

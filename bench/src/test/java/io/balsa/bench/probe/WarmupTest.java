@@ -57,6 +57,16 @@ class WarmupTest {
     }
 
     @Test
+    void shouldEndColdWhenTheCommandHasNoMoreTime() {
+        final Warmup warmup = new Warmup(12, 0, ProcessUse.NONE).until(() -> true);
+
+        warmup.onSlice(1_000, new ProcessUse(10, 5));
+
+        assertThat(warmup.isOver()).isTrue();
+        assertThat(warmup.result().remark()).contains("50%", "--minutes");
+    }
+
+    @Test
     void shouldKeepTheTimeOfACompilerThreadThatHasEnded(@TempDir final Path proc) throws IOException {
         stat(proc.resolve("7"), "a (b) c", 100);
         stat(proc.resolve("7/task/7"), "java", 60);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.bench.gate.AllocationGate;
 import io.balsa.bench.jmh.PathOrder;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,9 +29,8 @@ class ShippedProfilesTest {
     @Test
     void shouldNameEveryKeyWithItsDefaultWhenTheProfileIsQuick() throws IOException, ProfileException {
         final Properties written = new Properties();
-        try (Reader reader = Files.newBufferedReader(PROFILES.resolve("quick").resolve("bench.properties"))) {
-            written.load(reader);
-        }
+        written.load(new StringReader(Files.readString(PROFILES.resolve("quick").resolve("bench.properties"))
+                .replaceAll("# default: (.*)\n(\\S+) = .*", "$2 = $1")));
 
         assertThat(written).isEqualTo(BenchSettings.of(Map.of()).values());
     }

@@ -110,18 +110,12 @@ class HtmlReportTest {
 
         assertThat(titles)
                 .containsExactly(
-                        "1 outstanding",
-                        "16 outstanding",
-                        "256 outstanding",
-                        "1,000/s",
-                        "5,000/s",
-                        "10,000/s",
-                        "25,000/s");
+                        "closed-1", "closed-16", "closed-256", "open-1000", "open-5000", "open-10000", "open-25000");
     }
 
     @Test
     void shouldShowResponseServiceAndHiccupTogetherWhenALoadWasOpen() {
-        final JsonNode layers = chart("layers", "10,000/s");
+        final JsonNode layers = chart("layers", "open-10000");
 
         assertThat(layers.get("series"))
                 .extracting(series -> series.get("name").asText())
@@ -142,7 +136,7 @@ class HtmlReportTest {
 
     @Test
     void shouldDrawEventsOfNodesAboveTheirTimes() {
-        final JsonNode events = chart("time", "1,000/s").get("events");
+        final JsonNode events = chart("time", "open-1000").get("events");
 
         assertThat(events).hasSize(18);
         assertThat(events.get(16).get("kind").asText()).isEqualTo("COLLECTION");
@@ -242,6 +236,10 @@ class HtmlReportTest {
     void shouldBeReadableOnScreenAndPaperWhenOpened(@TempDir final Path scratch) throws IOException {
         try (Browser browser = Browser.open(run.report(), scratch)) {
             assertThat(browser.dom()).contains("data-charts=\"" + charts.size() + "\"");
+            assertThat(browser.evaluate(
+                                    "[...document.querySelectorAll('nav a')].map(link => document.querySelector(link.hash).id).join()")
+                            .asText())
+                    .startsWith("closed-loops,open-loops,hiccups,");
             PageCheck.check(browser);
         }
     }
@@ -285,7 +283,7 @@ class HtmlReportTest {
         HtmlReport.write(soak);
 
         assertThat(Files.readString(soak.report()))
-                .contains("<span>10,000/s, median</span>", "<span>10,000/s, p99</span>");
+                .contains("<span>open-10000, median</span>", "<span>open-10000, p99</span>");
         try (Browser browser = Browser.open(soak.report(), scratch)) {
             assertThat(browser.evaluate("document.body.innerText").asText())
                     .contains("Not measured in this run: closed loops.", "Commands are sent at fixed times")
@@ -365,6 +363,30 @@ class HtmlReportTest {
 
         assertThat(Files.readString(drawn.report())).contains("href=\"../flames/Log.append-size-1%20cpu.html\"");
         assertThat(page).doesNotContain("Flame graphs");
+    }
+
+    @Test
+    void shouldShowRejectedAndFailedOperationsBesideTheRate() throws IOException {
+        assertThat(page)
+                .containsPattern("closed-16</td><td>[\\d,]+</td><td>87.5%</td><td>0%<")
+                .contains("87.5% rejected", "open-50000</td><td>-</td><td>0%</td><td>0.3%<");
+        assertThat(MarkdownReport.render(run.readRun(), run.readEnvironment())).contains("rejected", "87.5%");
+    }
+
+    @Test
+    void shouldMarkEveryFigureOfALoadInWhichTheCompilerWorked(@TempDir final Path others) throws Exception {
+        final RunDirectory cold = SampleRun.write(others);
+        final Path file = cold.path().resolve("run.json");
+        final JsonNode record = new ObjectMapper().readTree(file.toFile());
+        ((ObjectNode) record.at("/loads/1/numbers")).put("compilerShare", 0.59);
+        Files.writeString(file, record.toString());
+
+        HtmlReport.write(cold);
+
+        assertThat(cold.report())
+                .content()
+                .contains("closed-16 59%", "not settled", ">closed-16 (?)<")
+                .doesNotContain(">closed-16<", "\"closed-16\"", "closed-1 (?)");
     }
 
     @Test

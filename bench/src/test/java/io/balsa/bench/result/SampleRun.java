@@ -3,6 +3,7 @@ package io.balsa.bench.result;
 import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.CommitLimit;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.WarmupRecord;
@@ -91,6 +92,7 @@ public final class SampleRun {
                 8,
                 150,
                 "after",
+                new Outcomes(400_000, 0, 1_000),
                 "rate missed: intended=50,000/s, achieved=41,200/s",
                 null,
                 List.of(),
@@ -172,6 +174,7 @@ public final class SampleRun {
                 8,
                 startSeconds,
                 "before 1 outstanding",
+                new Outcomes(1_000, closed ? 875 : 0, 0),
                 null,
                 new LoadRecord.Numbers(
                         perSecond,

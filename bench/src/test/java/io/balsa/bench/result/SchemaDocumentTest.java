@@ -8,6 +8,7 @@ import io.balsa.bench.election.ElectionRecord;
 import io.balsa.bench.election.ElectionSetup;
 import io.balsa.bench.election.ElectionTimes;
 import io.balsa.bench.election.Span;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.system.StoreLoad;
@@ -66,6 +67,7 @@ class SchemaDocumentTest {
             Map.entry(CommitLimit.class, "probe limit"),
             Map.entry(LimitSpread.class, "limit"),
             Map.entry(LoadRecord.class, "loads"),
+            Map.entry(Outcomes.class, "outcomes"),
             Map.entry(LoadRecord.Numbers.class, "numbers"),
             Map.entry(ClusterEvent.class, "events"),
             Map.entry(ClusterRecord.class, "cluster"),

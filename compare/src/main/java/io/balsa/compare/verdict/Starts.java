@@ -32,6 +32,9 @@ public final class Starts {
     public static final String FULL_SPEED = "fullSpeed";
     /** The detail that gives the JIT compiler's share of the processor time in the turns. */
     public static final String COMPILER = "compilerShare";
+    /** The detail that gives the share of the operations that the service rejected. */
+    public static final String REJECTED = "rejectedShare";
+
     /** Prefix of the details that give the variance which the turns add to the pair's ratio of a figure. At a fixed rate, the rate hides it. */
     public static final String TURN_VARIANCE = "turnVariance.";
     /** Minimum number of pairs. One pair shows nothing about the difference between starts. */

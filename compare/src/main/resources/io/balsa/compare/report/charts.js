@@ -126,11 +126,7 @@
     },
   };
 
-  // Curves at different rates form a scale, so they get shades of one colour. Curves with different numbers of outstanding commands get
-  // different colours.
-  const palette = chart => kinds[chart.kind].palette
-    || (chart.group === "open" ? ["--r0", "--r1", "--r2", "--r3", "--r4", "--r5"]
-                               : ["--s0", "--s1", "--s2", "--s3", "--s4", "--s5"]);
+  const palette = chart => kinds[chart.kind].palette || ["--s0", "--s1", "--s2", "--s3", "--s4", "--s5"];
 
   function linesOf(chart) {
     return plot => {
@@ -327,6 +323,17 @@
     }
   }
 
+  // Fills the page's empty nav element with a link to each visible section. A heading may give a shorter name in data-short.
+  function addNavigation() {
+    const bar = document.querySelector("nav.sections");
+    const headings = [...document.querySelectorAll("main > section > h2")].filter(heading => bar && heading.offsetParent);
+    for (const heading of headings) {
+      const link = bar.appendChild(document.createElement("a"));
+      link.textContent = heading.dataset.short || heading.textContent;
+      link.href = "#" + (heading.parentElement.id ||= link.textContent.toLowerCase().replace(/\W+/g, "-"));
+    }
+  }
+
   for (const chart of charts) {
     const figure = document.createElement("figure");
     const caption = document.createElement("figcaption");
@@ -346,6 +353,7 @@
       }
     }
   }
+  addNavigation();
   drawAll();
   let pending = 0;
   addEventListener("resize", () => {

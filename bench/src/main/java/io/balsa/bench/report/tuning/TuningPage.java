@@ -176,7 +176,7 @@ public final class TuningPage {
                 .toArray());
         final StringBuilder html = new StringBuilder("<table class=\"forest factors\">\n<thead><tr>")
                 .append("<th class=\"left\">factor</th><th class=\"left\">from</th><th class=\"left\">to</th>")
-                .append("<th>commands/s</th><th>p99.9</th><th>CPU</th><th class=\"draw\">")
+                .append("<th>rate (as time)</th><th>p99.9</th><th>CPU</th><th class=\"draw\">")
                 .append(strip.axis())
                 .append("</th><th>")
                 .append(escape(tuning.objective().word()))
@@ -191,7 +191,7 @@ public final class TuningPage {
                     .append("</td><td class=\"left\">")
                     .append(escape(effect.level()));
             for (final Objective part : Objective.PARTS) {
-                html.append("</td><td>").append(part.change(effect.on(part)));
+                html.append("</td><td>").append(Percent.signed(effect.on(part)));
             }
             html.append("</td><td class=\"draw\">")
                     .append(strip.row(
@@ -202,7 +202,7 @@ public final class TuningPage {
                             look,
                             effect.factor() + " " + effect.level() + ": " + Percent.signed(effect.objective())))
                     .append("</td><td>")
-                    .append(tuning.objective().change(effect.objective()))
+                    .append(Percent.signed(effect.objective()))
                     .append("</td><td class=\"left\">")
                     .append(standsOut ? effect.objective() < 0 ? "better" : "worse" : "within noise")
                     .append("</td></tr>\n");

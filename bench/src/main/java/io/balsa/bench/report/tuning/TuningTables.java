@@ -36,16 +36,16 @@ final class TuningTables {
             table.row(
                     metric.figure(),
                     verdict.outcome().name(),
-                    metric.change(verdict.estimate().effect()),
-                    interval(metric, verdict.estimate()),
+                    Percent.signed(verdict.estimate().effect()),
+                    interval(verdict.estimate()),
                     Percent.around(verdict.band().change()),
-                    metric.change(verdict.identical().effect()));
+                    Percent.signed(verdict.identical().effect()));
         }
         return table;
     }
 
-    private static String interval(final Objective metric, final Estimate estimate) {
-        return metric.change(estimate.low()) + " to " + metric.change(estimate.high());
+    private static String interval(final Estimate estimate) {
+        return Percent.signed(estimate.low()) + " to " + Percent.signed(estimate.high());
     }
 
     /**
@@ -86,7 +86,7 @@ final class TuningTables {
                 "<from",
                 "<to",
                 "trials",
-                "commands/s",
+                Objective.THROUGHPUT.figure(),
                 "p99.9",
                 "CPU",
                 "<" + tuning.objective().word(),
@@ -97,10 +97,10 @@ final class TuningTables {
                     effect.before(),
                     effect.level(),
                     Integer.toString(effect.trials()),
-                    Objective.THROUGHPUT.change(effect.throughput()),
-                    Objective.P999.change(effect.p999()),
-                    Objective.CPU.change(effect.cpu()),
-                    tuning.objective().change(effect.objective()),
+                    Percent.signed(effect.throughput()),
+                    Percent.signed(effect.p999()),
+                    Percent.signed(effect.cpu()),
+                    Percent.signed(effect.objective()),
                     standsOut(effect) ? effect.objective() < 0 ? "better" : "worse" : "within noise");
         }
         return table;

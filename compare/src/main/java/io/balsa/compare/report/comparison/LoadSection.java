@@ -104,10 +104,21 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
 
     private Table starts() {
         final Table table = new Table(
-                "", "<start", "rate", "p50", "p99", "processor time", "turns", "full speed after", "compiler");
+                "",
+                "<start",
+                "rate",
+                "rejected",
+                "p50",
+                "p99",
+                "processor time",
+                "turns",
+                "full speed after",
+                "compiler");
         for (final ForkRecord start : load.forks()) {
             final List<String> cells = new ArrayList<>(List.of(start.arm() + " #" + (start.block() + 1)));
             Arrays.stream(LoadFigure.values()).forEach(figure -> cells.add(text(figure, List.of(start))));
+            cells.add(
+                    2, Starts.detail(start, Starts.REJECTED).map(Format::share).orElse(Words.NONE));
             cells.add(Integer.toString(start.iterations().size()));
             cells.add(Starts.detail(start, Starts.FULL_SPEED)
                     .map(seconds -> Format.count(seconds) + " s")

@@ -1,0 +1,127 @@
+package io.balsa.bench.run;
+
+import io.balsa.bench.cluster.BenchCluster;
+import io.balsa.bench.cluster.ClusterWatch;
+import io.balsa.bench.probe.ProcessUse;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.compare.platform.Progress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Warms a cluster and its sender for each load that will be measured.
+ *
+ * <p>The JVM discards compiled code when it takes a branch for the first time. So the warm-up does what a measurement does: it sends every
+ * load, with an unmeasured start, and queries the nodes. Most time goes to the largest closed loop, which reaches the first snapshots soonest.
+ *
+ * <p>Threading: one thread. If commands fail, the methods throw an {@link IllegalStateException}.
+ */
+public final class WarmLoads {
+    /** Every load is sent within this many slices. So it is among the slices by which {@link Warmup} decides. */
+    private static final int ROTATION = 4;
+
+    private static final double OTHERS_SHARE = 0.3;
+    private static final double REHEARSAL_SECONDS = 0.5;
+    private static final int REHEARSALS = 10;
+    private static final int ATTEMPTS = 3;
+
+    private final LoadSender sender;
+    private final Supplier<ProcessUse> meter;
+    private final Progress progress;
+    private double throughput;
+    private double spareSeconds;
+
+    /** @param meter checks the nodes, and returns what nodes and sender have used so far */
+    WarmLoads(final LoadSender sender, final Supplier<ProcessUse> meter, final Progress progress) {
+        this.sender = sender;
+        this.meter = meter;
+        this.progress = progress;
+    }
+
+    /** Prepares a warm-up. Keep the watch open while you measure: a closed connection makes the nodes compile their gateway again. */
+    public static WarmLoads of(
+            final BenchCluster cluster, final ClusterWatch watch, final LoadSender sender, final Progress progress) {
+        return new WarmLoads(
+                sender,
+                () -> {
+                    cluster.check();
+                    watch.awaitLeader(Duration.ofSeconds(10));
+                    return sender.useWith(cluster);
+                },
+                progress);
+    }
+
+    /** Sends a closed loop and the other loads until compiler and rate have settled, or the limit in the settings is reached. */
+    public WarmupRecord warmUp(final BenchSettings settings, final int outstanding, final List<LoadSpec> others)
+            throws IOException, InterruptedException {
+        final Warmup warmup = Warmup.of(settings, meter.get());
+        progress.phase("warm up until compiler and rate have settled", warmup.plannedSeconds());
+        final LoadSpec main = new LoadSpec("warmup", outstanding, null, 0, 0);
+        final int perSlice = (others.size() + ROTATION - 1) / ROTATION;
+        final double othersSeconds = others.isEmpty() ? 0 : OTHERS_SHARE * warmup.sliceSeconds();
+        for (int next = 0; !warmup.isOver(); ) {
+            throughput = send(main, warmup.sliceSeconds() - othersSeconds);
+            for (int i = 0; i < perSlice; i++) {
+                send(others.get(next++ % others.size()), othersSeconds / perSlice);
+            }
+            warmup.onSlice(throughput, meter.get());
+        }
+        spareSeconds = warmup.spareSeconds();
+        progress.result(warmup.result().describe());
+        return warmup.result();
+    }
+
+    @FunctionalInterface
+    interface Measurement {
+        MeasuredLoad take() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Sends a load until the compiler is idle, and measures it. If the compiler resumes its work, the measurement is repeated. All that
+     * extra time counts toward the limit of the warm-up. A load that has failed is never repeated.
+     */
+    MeasuredLoad measure(final LoadSpec load, final Measurement measurement) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            rehearse(load);
+            final MeasuredLoad measured = measurement.take();
+            if (Warmup.isWarm(measured.processes().compilerShare())
+                    || measured.sent().shortfall() != null
+                    || attempt == ATTEMPTS
+                    || !trySpend(load.totalSeconds())) {
+                return measured;
+            }
+            progress.result("the compiler was still working, so the load is repeated");
+        }
+    }
+
+    private void rehearse(final LoadSpec load) throws IOException, InterruptedException {
+        for (int i = 0; i < REHEARSALS && trySpend(REHEARSAL_SECONDS); i++) {
+            final ProcessUse before = meter.get();
+            send(load, REHEARSAL_SECONDS);
+            if (Warmup.isWarm(meter.get().since(before).compilerShare())) {
+                return;
+            }
+        }
+    }
+
+    private boolean trySpend(final double seconds) {
+        final boolean fits = seconds <= spareSeconds;
+        spareSeconds -= fits ? seconds : 0;
+        return fits;
+    }
+
+    /** Returns the rate. An open loop stays within the throughput, so that it cannot overload a cold cluster. */
+    private double send(final LoadSpec load, final double seconds) throws IOException, InterruptedException {
+        final SentLoad sent = sender.send(load.atMost(throughput).slice(seconds), null);
+        progress.tick();
+        if (sent.failure() != null) {
+            throw new IllegalStateException("the warm-up failed at %,.0f commands/s%s: %s"
+                    .formatted(sent.commandsPerSecond(), sent.outcomes().suffix(), sent.failure()));
+        }
+        return sent.commandsPerSecond();
+    }
+}
