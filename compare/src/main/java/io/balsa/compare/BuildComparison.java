@@ -1,13 +1,16 @@
 package io.balsa.compare;
 
+import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.Build;
+import io.balsa.compare.build.BuildDigest;
 import io.balsa.compare.build.Commits;
 import io.balsa.compare.build.ProjectBuilder;
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.build.Workplace;
+import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
-import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.flames.BenchmarkProfiler;
 import io.balsa.compare.flames.BranchProfiler;
@@ -16,6 +19,7 @@ import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkChoice;
+import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.fork.ForkPlan;
@@ -23,7 +27,7 @@ import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.JmhBenchmark;
 import io.balsa.compare.fork.JvmChoice;
 import io.balsa.compare.history.HistoryRecorder;
-import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.platform.ScratchFolder;
 import io.balsa.compare.report.FlameLinks;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
@@ -31,94 +35,69 @@ import io.balsa.compare.result.StampedDirectory;
 import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Question;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares two builds of a project and prints the result. The command line and the Maven goal both use this class.
+ * Compares two builds of a project and prints the result.
  *
  * <p>Threading: one thread.
  */
-public final class BuildComparison {
+final class BuildComparison {
     private static final double SECONDS_PER_MINUTE = 60;
     private static final int PROFILED_FORKS = 3;
 
+    private static final double USUAL_MINUTES = 10;
+
+    private final Path root;
     private final Workplace place;
-    private final ForkEffort effort;
-    private final double minutes;
-    private final Question question;
+    private final CompareOptions options;
     private final List<String> jvmArguments;
-    private JvmChoice oldJvm = JvmChoice.SAME;
-    private JvmChoice newJvm = JvmChoice.SAME;
-    private boolean resumes;
-    private boolean explains;
-    private Path root = Path.of("");
+    private final JvmChoice oldJvm;
+    private final JvmChoice newJvm;
 
-    /**
-     * Creates a comparison.
-     *
-     * @param place folder for the reports and for the stored copies of builds
-     * @param effort how long each fork runs
-     * @param minutes approximate duration of the comparison
-     * @param question the question to answer, with its margin
-     * @param jvmArguments JVM flags of the forks, unless a benchmark defines its own
-     */
-    public BuildComparison(
-            final Workplace place,
-            final ForkEffort effort,
-            final double minutes,
-            final Question question,
-            final List<String> jvmArguments) {
+    BuildComparison(final Path root, final Workplace place, final CompareOptions options) {
+        this.root = root;
         this.place = place;
-        this.effort = effort;
-        this.minutes = minutes;
-        this.question = question;
-        this.jvmArguments = List.copyOf(jvmArguments);
+        this.options = options;
+        jvmArguments = options.isMaven ? List.of() : Suite.jvmArguments();
+        oldJvm = new JvmChoice(options.oldJdk, options.oldFlags);
+        newJvm = new JvmChoice(options.newJdk, options.newFlags);
     }
 
-    /** Continues the latest comparison of the same builds if {@code wanted} is true. Otherwise a new comparison starts. */
-    public BuildComparison resuming(final boolean wanted) {
-        resumes = wanted;
-        return this;
+    /** Lists or runs the benchmarks of one build. */
+    void alone(final Build build) throws IOException, InterruptedException {
+        try (ScratchFolder scratch = ScratchFolder.create(place.folder())) {
+            final ForkRunner runner = new ForkRunner(ForkHelpers.jar(), scratch.path());
+            final Arm arm = newJvm.applyTo(build.arm("B", jvmArguments));
+            final List<ForkPlan> plans = choose(runner.benchmarks(arm));
+            if (options.lists) {
+                plans.forEach(plan -> System.out.println(plan.text()));
+            } else {
+                SoloRun.print(runner, arm, plan(plans));
+            }
+        } catch (final IOException e) {
+            if (options.lists) {
+                throw e;
+            }
+            // A library without benchmarks is still a baseline for later ones.
+            System.out.println("not measured: " + e.getMessage());
+        }
     }
 
-    /** Sets whether to draw differential flame graphs of the benchmarks that became worse. */
-    public BuildComparison explaining(final boolean wanted) {
-        explains = wanted;
-        return this;
-    }
-
-    /** Sets the JVM of each build. */
-    public BuildComparison on(final JvmChoice then, final JvmChoice now) {
-        oldJvm = then;
-        newJvm = now;
-        return this;
-    }
-
-    /** Sets the directory of the project. The default is the current directory. */
-    public BuildComparison in(final Path project) {
-        root = project;
-        return this;
-    }
-
-    /**
-     * Compares two builds.
-     *
-     * @param wanted the benchmarks, in the syntax of {@link BenchmarkChoice}; an empty list selects all benchmarks
-     * @throws IllegalArgumentException if no benchmark matches
-     * @throws IOException if a build has no benchmarks, if a fork cannot start, or if a file cannot be written
-     */
-    public Standing compare(final Build then, final Build now, final List<String> wanted)
+    Standing compare(final Build then, final Build now, final List<String> remarks)
             throws IOException, InterruptedException {
-        return with(then, now, wanted, pair -> {
+        return with(then, now, remarks, !options.allowsIdentical, pair -> {
             final SideBySide.Found found = measure(pair, "ab");
-            if (explains) {
+            if (options.explains) {
                 RegressionFlames.draw(
                         found.directory(), found.record(), pair.suite(), pair.armA(), pair.armB(), pair.benchmarks());
             }
@@ -126,19 +105,10 @@ public final class BuildComparison {
         });
     }
 
-    /**
-     * Draws a differential flame graph of each benchmark, and prints the paths of the pages.
-     *
-     * @param seconds sampling time of each fork
-     */
-    public void flames(
-            final Build then,
-            final Build now,
-            final List<String> wanted,
-            final ProfileEvent event,
-            final double seconds)
+    /** Draws a differential flame graph of each benchmark, and prints the paths of the pages. */
+    void flames(final Build then, final Build now, final List<String> remarks, final ProfileEvent event)
             throws IOException, InterruptedException {
-        final Path drawn = with(then, now, wanted, pair -> {
+        final Path drawn = with(then, now, remarks, false, pair -> {
             pair.remarks().forEach(System.out::println);
             final Path directory = StampedDirectory.create(
                             place.folder().resolve(FlameLinks.FOLDER), Instant.now(), "diff")
@@ -149,7 +119,11 @@ public final class BuildComparison {
             for (final ForkPlan plan : pair.benchmarks()) {
                 try {
                     final List<Path> pages = profiler.draw(
-                            pair.armA(), pair.armB(), BenchmarkProfiler.plan(plan, seconds), event, PROFILED_FORKS);
+                            pair.armA(),
+                            pair.armB(),
+                            BenchmarkProfiler.plan(plan, options.seconds),
+                            event,
+                            PROFILED_FORKS);
                     System.out.println("flame graph: " + pages.get(0));
                 } catch (final NoSamplesException e) {
                     empty.add(String.valueOf(e.getMessage()));
@@ -168,7 +142,7 @@ public final class BuildComparison {
      *
      * @throws IllegalArgumentException unless exactly one benchmark matches
      */
-    public Standing bisect(final ProjectBuilder builder, final String good, final String bad, final List<String> wanted)
+    Standing bisect(final ProjectBuilder builder, final String good, final String bad)
             throws IOException, InterruptedException {
         final Work<ComparisonRecord> step = pair -> {
             if (pair.benchmarks().size() != 1) {
@@ -181,7 +155,7 @@ public final class BuildComparison {
                 new Commits(root),
                 good,
                 bad,
-                (start, commit) -> with(builder.commit(start), builder.commit(commit), wanted, step));
+                (start, commit) -> with(builder.commit(start), builder.commit(commit), List.of(), false, step));
     }
 
     /** Two builds that are ready to run, and the chosen benchmarks that both have. */
@@ -194,11 +168,12 @@ public final class BuildComparison {
 
     private SideBySide.Found measure(final Pair pair, final String words) throws IOException, InterruptedException {
         final SideBySide.Found found = new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
-                .resuming(resumes)
+                .resuming(options.resumes)
                 .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
-        // The history would blame a commit for the difference between two JVMs.
+        // The history would blame a commit for the difference between two JVMs, or two versions of a benchmark.
         if (found.record().problems().isEmpty()
                 && oldJvm.equals(newJvm)
+                && !options.sharesBenchmarks
                 && !(pair.armA().dirty() && pair.armB().dirty())) {
             try {
                 new HistoryRecorder(root, place.folder()).addComparison(found.directory(), found.record());
@@ -211,79 +186,139 @@ public final class BuildComparison {
         return found;
     }
 
-    private <T> T with(final Build then, final Build now, final List<String> wanted, final Work<T> work)
+    private <T> T with(
+            final Build then, final Build now, final List<String> known, final boolean mustDiffer, final Work<T> work)
             throws IOException, InterruptedException {
-        final Path scratch = Files.createTempDirectory(place.folder(), "run-");
-        try {
-            final Path helpers = ForkHelpers.jar();
-            FileTree.deleteOnExit(scratch);
-            final Environment environment = EnvironmentReader.read(root, place.folder(), List.of());
-            final Arm armA = oldJvm.applyTo(then.arm("A", jvmArguments));
+        try (ScratchFolder scratch = ScratchFolder.create(place.folder())) {
+            final Suite suite = new Suite(
+                    place.folder(), ForkHelpers.jar(), EnvironmentReader.read(root, place.folder(), List.of()));
+            final ForkRunner runner = new ForkRunner(suite.jar(), scratch.path());
+            final List<String> remarks = new ArrayList<>(known);
             final Arm armB = newJvm.applyTo(now.arm("B", jvmArguments));
-            final ForkRunner runner = new ForkRunner(helpers, scratch);
-            final List<String> remarks = new ArrayList<>();
-            final List<ForkPlan> benchmarks =
-                    common(choose(runner.benchmarks(armB), wanted), runner.benchmarks(armA), then.label(), remarks);
-            for (final String one : wanted.isEmpty() ? List.of("") : wanted) {
+            final List<ForkPlan> chosen = choose(runner.benchmarks(armB));
+            final Arm old = oldJvm.applyTo(then.arm("A", jvmArguments));
+            final Arm armA =
+                    options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
+            final List<ForkPlan> benchmarks = options.sharesBenchmarks
+                    ? chosen
+                    : common(chosen, runner.benchmarks(armA), runner.benchmarks(armB), then.label(), remarks);
+            for (final String one : wanted()) {
                 new BenchmarkChoice(runner.benchmarks(armA))
                         .missingIn(runner.benchmarks(armB), one)
                         .forEach(name -> remarks.add("not compared, because only the older build has it: " + name));
             }
-            return work.on(new Pair(new Suite(place.folder(), helpers, environment), armA, armB, benchmarks, remarks));
-        } finally {
-            Files.deleteIfExists(scratch);
+            final List<BenchmarkModule> measured = modules(runner, armB, benchmarks);
+            if (oldJvm.equals(newJvm) && SameBytes.in(modules(runner, armA, benchmarks), measured)) {
+                remarks.add("both builds have the same bytes, so any difference is noise");
+                // Sharing the benchmarks rightly removes the difference if only they have changed.
+                if (mustDiffer
+                        && (!options.sharesBenchmarks
+                                || BuildDigest.of(old.jar()).equals(BuildDigest.of(armB.jar())))) {
+                    SameBytes.refuseChanges(new Commits(root), old, armB, measured);
+                }
+            }
+            return work.on(new Pair(suite, armA, armB, benchmarks, remarks));
         }
     }
 
-    private List<ForkPlan> choose(final List<JmhBenchmark> all, final List<String> wanted) {
+    private static List<BenchmarkModule> modules(final ForkRunner runner, final Arm arm, final List<ForkPlan> plans)
+            throws IOException, InterruptedException {
+        final Set<BenchmarkModule> modules = new LinkedHashSet<>();
+        for (final ForkPlan plan : plans) {
+            modules.add(runner.module(arm, plan));
+        }
+        return List.copyOf(modules);
+    }
+
+    private List<String> wanted() {
+        return options.wanted.isEmpty() ? List.of("") : options.wanted;
+    }
+
+    private List<ForkPlan> choose(final List<JmhBenchmark> all) throws IOException {
+        if (all.isEmpty()) {
+            throw new IOException("no JMH benchmarks were built: project=" + root.toAbsolutePath()
+                    + "; check that jmh-generator-annprocess is an annotation processor, and whether the benchmarks need a profile."
+                    + " If they are a project of their own, run this command in its folder");
+        }
         final BenchmarkChoice choice = new BenchmarkChoice(all);
-        return ForkPlan.distinct((wanted.isEmpty() ? List.of("") : wanted)
-                .stream().flatMap(one -> choice.find(one, effort).stream()).toList());
+        final ForkEffort effort = new ForkEffort(options.warmupIterations, options.iterations, options.iterationMs);
+        return choice.exclude(
+                ForkPlan.distinct(wanted().stream()
+                        .flatMap(one -> choice.find(one, effort).stream())
+                        .toList()),
+                options.unwanted);
     }
 
     /**
-     * Returns the chosen benchmarks that also exist in the older build with the same parameter names. JMH ignores an unknown parameter. So
-     * with different parameters, the two builds would do different work.
+     * Returns the chosen benchmarks that the older build can run in the same way. JMH ignores an unknown parameter, so the names must be equal. A
+     * newly declared value must be a number, because the older build may not know an enum constant or a text.
      */
     static List<ForkPlan> common(
             final List<ForkPlan> chosen,
             final List<JmhBenchmark> earlier,
+            final List<JmhBenchmark> today,
             final String label,
             final List<String> remarks)
             throws IOException {
-        final List<ForkPlan> common = chosen.stream()
-                .filter(plan -> earlier.stream().anyMatch(benchmark -> runs(benchmark, plan)))
-                .toList();
-        final String added = chosen.stream()
-                .filter(plan -> !common.contains(plan))
-                .map(ForkPlan::benchmark)
-                .distinct()
-                .collect(Collectors.joining(", "));
+        final List<ForkPlan> common = new ArrayList<>();
+        final Set<String> added = new LinkedHashSet<>();
+        for (final ForkPlan plan : chosen) {
+            if (earlier.stream()
+                    .noneMatch(one -> one.isCalled(plan.benchmark())
+                            && one.parameters()
+                                    .keySet()
+                                    .equals(plan.parameters().keySet()))) {
+                added.add(plan.benchmark());
+            } else if (plan.parameters().entrySet().stream()
+                    .anyMatch(value -> !value.getValue().matches("-?[\\d.]+")
+                            && declares(today, plan, value)
+                            && !declares(earlier, plan, value))) {
+                added.add(plan.key());
+            } else {
+                common.add(plan);
+            }
+        }
         if (common.isEmpty()) {
-            throw new IOException("nothing to compare: the older build has none of these benchmarks with the same"
-                    + " parameters: build=" + label + ", missing=" + added);
+            throw new IOException(
+                    "nothing to compare: the older build has none of these benchmarks with the same parameters: build="
+                            + label + ", missing=" + String.join(", ", added)
+                            + "; --new-benchmarks runs them against the old library");
         }
         if (!added.isEmpty()) {
-            remarks.add(
-                    "these benchmarks were not compared, because they are new or their parameters differ: " + added);
+            remarks.add("these benchmarks were not compared, because they are new or their parameters differ: "
+                    + String.join(", ", added));
         }
         return common;
     }
 
-    private static boolean runs(final JmhBenchmark benchmark, final ForkPlan plan) {
-        return benchmark.isCalled(plan.benchmark())
-                && benchmark.parameters().keySet().equals(plan.parameters().keySet());
+    private static boolean declares(
+            final List<JmhBenchmark> all, final ForkPlan plan, final Map.Entry<String, String> value) {
+        return all.stream()
+                .anyMatch(one -> one.isCalled(plan.benchmark())
+                        && one.parameters()
+                                .getOrDefault(value.getKey(), List.of())
+                                .contains(value.getValue()));
     }
 
     ComparisonPlan plan(final List<ForkPlan> benchmarks) {
+        final Question question = Question.ofPercent(options.margin);
+        // Twice the fewest pairs leave room for longer warm-ups.
+        final double neededSeconds = 2 * new ComparisonPlan(benchmarks, 0, question, Map.of()).fewestSeconds();
+        final double minutes = Objects.requireNonNullElse(
+                options.minutes, Math.max(USUAL_MINUTES, Math.ceil(neededSeconds / SECONDS_PER_MINUTE)));
         final Map<String, String> settings = new LinkedHashMap<>();
         settings.put(
                 "compare.benchmarks", benchmarks.stream().map(ForkPlan::text).collect(Collectors.joining(";")));
-        settings.put("compare.warmup.iterations", Integer.toString(effort.warmupIterations()));
-        settings.put("compare.iterations", Integer.toString(effort.iterations()));
-        settings.put("compare.iteration.ms", Integer.toString(effort.iterationMs()));
+        settings.put("compare.warmup.iterations", Integer.toString(options.warmupIterations));
+        settings.put("compare.iterations", Integer.toString(options.iterations));
+        settings.put("compare.iteration.ms", Integer.toString(options.iterationMs));
         settings.put("compare.minutes", Double.toString(minutes));
         settings.put("compare.margin", Percent.unsigned(question.margin()));
+        settings.put(AllocationChange.MARGIN, Double.toString(options.allocationMargin));
+        settings.put(AllocationChange.CONSEQUENCE, options.allocation);
+        if (options.isMaven) {
+            settings.put(ComparisonRecord.BY_MAVEN, "true");
+        }
         if (!oldJvm.equals(JvmChoice.SAME) || !newJvm.equals(JvmChoice.SAME)) {
             settings.put("compare.jvms", "old" + oldJvm.suffix() + ", new" + newJvm.suffix());
         }

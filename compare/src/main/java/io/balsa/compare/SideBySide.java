@@ -1,5 +1,6 @@
 package io.balsa.compare;
 
+import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.BuildDigest;
 import io.balsa.compare.comparison.Comparison;
 import io.balsa.compare.comparison.ComparisonDirectory;
@@ -16,6 +17,7 @@ import io.balsa.compare.verdict.NoiseHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -68,12 +70,20 @@ public final class SideBySide {
             final ComparisonDirectory earlier = ComparisonDirectory.latest(comparisons, builds, plan.settings())
                     .orElseThrow(() -> new IOException("nothing to resume: these two builds were never compared with"
                             + " these settings: directory=" + comparisons + "; run the command without --resume"));
-            final Begun again = begin(earlier, "continued: " + what, plan.seconds());
+            final Begun again = begin(earlier, "continued: " + what, plan.secondsAtMost());
             return new Found(earlier, again.comparison().resume(armA, armB, again.progress()));
         }
         final Begun begun = begin(words, what, plan.secondsAtMost());
         begun.directory().writeBuilds(builds);
-        return new Found(begun.directory(), begun.comparison().run(kind, armA, armB, remarks, begun.progress()));
+        if (plan.fewestSeconds() > plan.seconds()) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "the time is short: a verdict on each benchmark needs about %.0f s%n",
+                    plan.fewestSeconds());
+        }
+        final List<String> all = new ArrayList<>(remarks);
+        all.addAll(BenchmarkCode.edits(armA, armB, plan.benchmarks()));
+        return new Found(begun.directory(), begun.comparison().run(kind, armA, armB, all, begun.progress()));
     }
 
     /**
@@ -99,7 +109,7 @@ public final class SideBySide {
 
     private Begun begin(final ComparisonDirectory directory, final String what, final double seconds) {
         System.out.print(PlanText.of(plan));
-        System.out.printf(Locale.ROOT, "%s; takes about %.0f s; results in %s%n", what, seconds, directory.path());
+        System.out.printf(Locale.ROOT, "%s; takes up to %.0f s; results in %s%n", what, seconds, directory.path());
         return new Begun(
                 directory,
                 new Comparison(directory, suite, Instant.now(), noise, plan),

@@ -3,10 +3,8 @@ package io.balsa.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.build.Workplace;
-import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.JmhBenchmark;
-import io.balsa.compare.verdict.Question;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,15 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class BuildComparisonTest {
     private static Map<String, String> settings(final double margin) {
         return new BuildComparison(
+                        Path.of(""),
                         new Workplace(Path.of("unused")),
-                        new ForkEffort(14, 10, 100),
-                        10,
-                        Question.ofPercent(margin),
-                        List.of())
+                        CommandLine.populateCommand(new CompareOptions(), "--margin=" + margin))
                 .plan(List.of())
                 .settings();
     }
@@ -43,7 +40,13 @@ class BuildComparisonTest {
                 benchmark("a.Log.append", sizes), benchmark("a.Log.read", Map.of()), benchmark("a.Log.sync", sizes));
         final List<String> remarks = new ArrayList<>();
 
-        assertThat(BuildComparison.common(chosen, earlier, "main", remarks)).containsExactly(chosen.get(0));
+        assertThat(BuildComparison.common(
+                        chosen,
+                        earlier,
+                        List.of(benchmark("a.Log.append", Map.of("size", List.of("64")))),
+                        "main",
+                        remarks))
+                .containsExactly(chosen.get(0));
         assertThat(remarks)
                 .singleElement()
                 .asString()

@@ -22,14 +22,17 @@ class MainTest {
     private Path folder;
 
     private int run(final String... arguments) {
-        return Main.run(Main.commandLine().setErr(new PrintWriter(said)), arguments);
+        return Main.run(Main.commandLine(new CompareVerb(folder, null)).setErr(new PrintWriter(said)), arguments);
     }
 
     @ParameterizedTest
     @CsvSource({
         "'', name two jars with benchmarks",
         "a.jar b.jar, no such file: a.jar",
-        "--save main, name two jars",
+        "--save main, name a jar",
+        "compare --base a --baseline b, use one of them",
+        "--allocation warn a b, found=warn",
+        "--allocation-margin -1 a b, out of range",
         "--minutes 0 a.jar b.jar, out of range",
         "--baseline main, name a jar",
         "--save a/b a.jar b.jar, --save: not a valid name",

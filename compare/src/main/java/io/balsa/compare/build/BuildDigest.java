@@ -1,75 +1,90 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.fork.BenchmarkModule;
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.jar.Attributes;
-import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipFile;
 
-/** Computes the digest of a build. Two builds are the same if their digests are equal. */
+/** Computes the digest of a build. Two builds are the same if their digests are equal. When and where they were packaged does not count. */
 public final class BuildDigest {
-    /**
-     * Manifest attribute with the digest of a build that {@code BuildStore} has stored. The jar itself contains only a class path, so a
-     * digest of the jar would not identify the build.
-     */
+    /** Manifest attribute with the digest of a build that {@code BuildStore} has stored. */
     static final Attributes.Name NAME = new Attributes.Name("Versus-Digest");
+
+    /** Files in which build tools note the time or the commit, and JMH's lists, which only repeat the annotations. */
+    private static final Pattern STAMP = Pattern.compile(
+            "META-INF/(MANIFEST\\.MF|maven/.*|BenchmarkList|CompilerHints|versus-modules)|(.*/)?(git|build-info)\\.properties");
 
     private BuildDigest() {}
 
-    /** Returns the digest of a jar. For a jar from {@code BuildStore}, this is the digest of everything on its class path. */
+    /** Returns the digest of a jar, and of everything on its class path. */
     public static String of(final Path jar) throws IOException {
         if (!Files.isRegularFile(jar)) {
             return jar.toString(); // The path is not a file: it stands for the class path of this process.
         }
-        try (JarFile file = new JarFile(jar.toFile())) {
-            final String noted = file.getManifest() == null
-                    ? null
-                    : file.getManifest().getMainAttributes().getValue(NAME);
-            return noted == null ? of(jar, List.of()) : noted;
-        }
+        final String noted = BuildStore.attributes(jar).getValue(NAME);
+        return noted == null ? of(BenchmarkModule.of(jar)) : noted;
     }
 
-    /**
-     * Returns the digest of a build.
-     *
-     * @param tree a file or a directory; the digest covers the names and contents of all files
-     * @param releases locations of released libraries. They never change, so the digest covers only their names, not their contents
-     */
-    static String of(final Path tree, final List<String> releases) throws IOException {
-        final List<Path> files;
-        try (Stream<Path> walk = Files.walk(tree)) {
-            files = walk.filter(Files::isRegularFile).sorted().toList();
-        } catch (final UncheckedIOException e) {
-            throw new IOException(e.getMessage(), e);
+    static String of(final List<BenchmarkModule> modules) throws IOException {
+        // A parallel build lists its modules in any order.
+        final Set<String> digests = new TreeSet<>();
+        for (final BenchmarkModule module : modules) {
+            final Map<String, Long> files = new TreeMap<>();
+            for (final Path element : BuildStore.complete(module.classPath())) {
+                final boolean hasVersions = Files.isRegularFile(element)
+                        && Boolean.parseBoolean(BuildStore.attributes(element).getValue(Attributes.Name.MULTI_RELEASE));
+                final Map<String, Long> own = checksums(element);
+                own.keySet()
+                        .removeIf(name -> STAMP.matcher(name).matches()
+                                || (!hasVersions && name.startsWith("META-INF/versions/")));
+                // Only the first class of a name is loaded, but all resources may be read.
+                own.forEach((name, sum) -> files.putIfAbsent(name.endsWith(".class") ? name : name + sum, sum));
+            }
+            digests.add(hash(module.options() + " " + files));
         }
-        final MessageDigest digest = sha256();
-        for (final Path file : files) {
-            digest.update(tree.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
-            try (InputStream bytes = new DigestInputStream(Files.newInputStream(file), digest)) {
-                bytes.transferTo(OutputStream.nullOutputStream());
+        return hash(digests.toString());
+    }
+
+    /** Returns the checksum of each file in a jar or a directory, by name. */
+    static Map<String, Long> checksums(final Path element) throws IOException {
+        final Map<String, Long> files = new TreeMap<>();
+        if (Files.isDirectory(element)) {
+            try (Stream<Path> walk = Files.walk(element)) {
+                for (final Path file : walk.filter(Files::isRegularFile).toList()) {
+                    try (CheckedInputStream bytes = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+                        bytes.transferTo(OutputStream.nullOutputStream());
+                        files.put(
+                                element.relativize(file).toString().replace(File.separatorChar, '/'),
+                                bytes.getChecksum().getValue());
+                    }
+                }
+            }
+        } else {
+            try (ZipFile jar = new ZipFile(element.toFile())) {
+                jar.stream()
+                        .filter(entry -> !entry.isDirectory())
+                        .forEach(entry -> files.put(entry.getName(), entry.getCrc()));
             }
         }
-        for (final String release : releases) {
-            digest.update(release.getBytes(StandardCharsets.UTF_8));
-        }
-        return HexFormat.of().formatHex(digest.digest());
+        return files;
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+    private static String hash(final String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

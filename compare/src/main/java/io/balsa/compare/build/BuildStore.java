@@ -1,18 +1,23 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.platform.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -25,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Stores builds by name.
  *
  * <pre>
- *   NAME.jar             the manifest contains the class path, the label and the commit
+ *   NAME.jar             the manifest contains the class path, the label and the commit; an entry lists the modules
  *   NAME-TIME/0, 1, ...  copies of what may change: class directories, and jars that Maven did not download as releases
  * </pre>
  */
@@ -58,19 +63,38 @@ public final class BuildStore {
     public Build keep(
             final String name, final List<Path> classPath, final String label, final String commit, final boolean dirty)
             throws IOException {
+        return keepModules(name, List.of(new BenchmarkModule(classPath, List.of())), label, commit, dirty);
+    }
+
+    /** Works as {@link #keep}, for a build with one class path per module. */
+    public Build keepModules(
+            final String name,
+            final List<BenchmarkModule> modules,
+            final String label,
+            final String commit,
+            final boolean dirty)
+            throws IOException {
         final Path copies = Files.createDirectories(folder.resolve(name + "-" + System.nanoTime()));
         final List<String> entries = new ArrayList<>();
-        final List<String> releases = new ArrayList<>();
-        for (final Path element : complete(classPath)) {
-            final boolean isDirectory = Files.isDirectory(element);
-            if (isDirectory || !isRelease(element)) {
-                final Path copy = copies.resolve(Integer.toString(entries.size()));
-                copy(element, copy);
-                entries.add(copies.getFileName() + "/" + copy.getFileName() + (isDirectory ? "/" : ""));
-            } else {
-                releases.add(element.toUri().toString());
-                entries.add(element.toUri().toString());
+        final Map<Path, Path> places = new HashMap<>();
+        final StringBuilder text = new StringBuilder();
+        for (final BenchmarkModule module : modules) {
+            final List<Path> classPath = complete(module.classPath());
+            for (final Path element : classPath) {
+                if (places.containsKey(element)) {
+                    continue;
+                }
+                if (isRelease(element)) {
+                    places.put(element, element);
+                    entries.add(element.toUri().toString());
+                } else {
+                    final String copy = copies.getFileName() + "/" + entries.size();
+                    copy(element, folder.resolve(copy));
+                    places.put(element, Path.of(copy));
+                    entries.add(copy + (Files.isDirectory(element) ? "/" : ""));
+                }
             }
+            text.append(new BenchmarkModule(classPath.stream().map(places::get).toList(), module.options()).text());
         }
         final Manifest manifest = new Manifest();
         final Attributes attributes = manifest.getMainAttributes();
@@ -80,10 +104,11 @@ public final class BuildStore {
         attributes.put(COMMIT, commit);
         attributes.put(DIRTY, Boolean.toString(dirty));
         attributes.put(COPIES, copies.getFileName().toString());
-        attributes.put(BuildDigest.NAME, BuildDigest.of(copies, releases));
+        attributes.put(BuildDigest.NAME, BuildDigest.of(modules));
         final Path unfinished = folder.resolve(copies.getFileName() + ".tmp");
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(unfinished), manifest)) {
-            jar.finish();
+            jar.putNextEntry(new JarEntry(BenchmarkModule.ENTRY));
+            jar.write(text.toString().getBytes(StandardCharsets.UTF_8));
         }
         final Path earlier = copiesOf(name);
         Files.move(unfinished, jarOf(name), StandardCopyOption.ATOMIC_MOVE);
@@ -151,7 +176,7 @@ public final class BuildStore {
                 : null;
     }
 
-    private static Attributes attributes(final Path jar) throws IOException {
+    static Attributes attributes(final Path jar) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
             final Manifest manifest = file.getManifest();
             return manifest == null ? new Attributes() : manifest.getMainAttributes();
@@ -164,7 +189,7 @@ public final class BuildStore {
      * Returns the class path, plus the jars that are listed in the manifests of its jars. A manifest uses relative paths, so a jar that is
      * copied to another folder would no longer find those jars.
      */
-    private static List<Path> complete(final List<Path> classPath) throws IOException {
+    static List<Path> complete(final List<Path> classPath) throws IOException {
         final List<Path> all = new ArrayList<>();
         for (final Path element : classPath) {
             final Path real = element.toAbsolutePath().normalize();

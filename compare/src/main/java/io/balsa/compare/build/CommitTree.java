@@ -4,20 +4,22 @@ import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
 import io.balsa.compare.platform.ProcessLock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A commit, checked out into a temporary work tree that {@link #close} deletes. Other work trees of the repository do not change.
+ * A commit, checked out into a temporary repository that {@link #close} deletes. Some build plugins cannot read a linked work tree.
  *
  * <p>If several processes need the same commit, they wait for each other. A lock file beside the work tree ensures this.
  */
 public final class CommitTree implements AutoCloseable {
-    private final Git git;
+    private static final String FAILED = "the commit cannot be checked out";
+
     private final Path path;
     private final ProcessLock lock;
 
-    private CommitTree(final Git git, final Path path, final ProcessLock lock) {
-        this.git = git;
+    private CommitTree(final Path path, final ProcessLock lock) {
+
         this.path = path;
         this.lock = lock;
     }
@@ -31,20 +33,13 @@ public final class CommitTree implements AutoCloseable {
     public static CommitTree checkOut(final Git git, final String commit, final Path path)
             throws IOException, InterruptedException {
         final CommitTree tree =
-                new CommitTree(git, path, ProcessLock.take(path.resolveSibling(path.getFileName() + ".lock")));
+                new CommitTree(path, ProcessLock.take(path.resolveSibling(path.getFileName() + ".lock")));
         boolean done = false;
         try {
-            tree.remove();
-            // Git needs --force twice if a killed checkout has left this path registered and locked.
-            git.carryOut(
-                    "the commit cannot be checked out: commit=" + commit,
-                    "worktree",
-                    "add",
-                    "--detach",
-                    "--force",
-                    "--force",
-                    path.toString(),
-                    commit);
+            // Earlier versions used a linked work tree, which a killed process may have left registered.
+            git.ask("worktree", "remove", "--force", "--force", path.toString());
+            FileTree.delete(path);
+            copy(git, commit, path);
             done = true;
             return tree;
         } finally {
@@ -59,15 +54,56 @@ public final class CommitTree implements AutoCloseable {
         return path;
     }
 
-    private void remove() throws IOException {
-        git.ask("worktree", "remove", "--force", "--force", path.toString());
-        FileTree.delete(path);
+    /** Creates a repository that borrows all objects. Unlike {@code git clone}, this keeps remote branches, and works for shallow clones. */
+    private static void copy(final Git source, final String commit, final Path path)
+            throws IOException, InterruptedException {
+        final Git git = new Git(Files.createDirectories(path));
+        final Path shared = Path.of(answer(source, "rev-parse", "--path-format=absolute", "--git-common-dir"));
+        git.carryOut(FAILED, "init", "--object-format=" + answer(source, "rev-parse", "--show-object-format"));
+        Files.writeString(path.resolve(".git/objects/info/alternates"), shared.resolve("objects") + "\n");
+        Files.writeString(
+                path.resolve(".git/packed-refs"), source.ask("show-ref").orElse(""));
+        if (Files.exists(shared.resolve("shallow"))) {
+            Files.copy(shared.resolve("shallow"), path.resolve(".git/shallow"));
+        }
+        git.carryOut(FAILED, "config", "lfs.storage", shared.resolve("lfs").toString());
+        for (final String line : answer(source, "config", "--local", "--get-regexp", "^(remote|filter)\\.", ".")
+                .lines()
+                .toList()) {
+            final String[] setting = line.split(" ", 2);
+            git.carryOut(FAILED, "config", "--add", setting[0], setting[1]);
+        }
+        git.carryOut(FAILED + ": commit=" + commit, "checkout", "--force", "--detach", commit);
+        final Path top = Path.of(answer(source, "rev-parse", "--show-toplevel"));
+        for (final String line : answer(git, "ls-files", "--stage", "-z").split("\0", -1)) {
+            final String[] entry = line.split("\\s", 4); // mode, commit, stage, path
+            if (entry[0].equals("160000")) {
+                final Path own = top.resolve(entry[3]);
+                if (new Git(own).ask("cat-file", "-e", entry[1]).isPresent()) {
+                    copy(new Git(own), entry[1], path.resolve(entry[3]));
+                } else if (Files.notExists(own) || Files.exists(own.resolve(".git"))) {
+                    // A submodule that the user has left empty stays empty.
+                    git.carryOut(
+                            FAILED + ": submodule=" + entry[3],
+                            "submodule",
+                            "update",
+                            "--init",
+                            "--recursive",
+                            "--",
+                            entry[3]);
+                }
+            }
+        }
+    }
+
+    private static String answer(final Git git, final String... arguments) {
+        return git.ask(arguments).orElse("").strip();
     }
 
     @Override
     public void close() throws IOException {
         try (lock) {
-            remove();
+            FileTree.delete(path);
         }
     }
 }

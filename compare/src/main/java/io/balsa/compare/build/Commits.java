@@ -1,10 +1,13 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.fork.Arm;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds commits in a repository. */
 public final class Commits {
@@ -33,6 +36,12 @@ public final class Commits {
                         + "; git branch -a lists all branches"));
     }
 
+    /** Returns whether a word names a revision. */
+    public boolean has(final String word) {
+        return word.equals(HERE)
+                || git.ask("cat-file", "-e", word + "^{commit}").isPresent();
+    }
+
     /**
      * Returns the revision at which the search for a slowdown starts. If {@code from} is an ancestor of {@code to}, the search starts at
      * {@code from}. Otherwise it starts at their latest common ancestor.
@@ -45,6 +54,69 @@ public final class Commits {
                 .map(String::strip)
                 .filter(ancestor -> !ancestor.equals(commit))
                 .orElse(from);
+    }
+
+    /**
+     * The commit with which a change is compared.
+     *
+     * @param remarks what the reader of the verdicts must know about this choice
+     */
+    public record Base(String commit, String label, List<String> remarks) {}
+
+    /**
+     * Chooses the commit with which {@code to} is compared. A branch stands for its merge base, so that its later commits neither blame nor clear
+     * {@code to}. A tag or a hash stands for itself, and so does a branch that contains {@code to}, unless that is the work tree.
+     */
+    public Base base(final String from, final String to) throws IOException {
+        final String commit = resolve(from);
+        final String common =
+                git.ask("merge-base", commit, resolve(to)).orElse("").strip();
+        final String label = from.equals(commit) ? commit.substring(0, 7) : from;
+        if (common.equals(commit)) {
+            return new Base(commit, label, List.of());
+        }
+        final boolean isBranch =
+                git.ask("rev-parse", "--symbolic-full-name", from).orElse("").matches("(?s)refs/(heads|remotes)/.*");
+        if (isBranch && !common.isEmpty() && (to.equals(HERE) || !common.equals(resolve(to)))) {
+            return new Base(common, "merge base with " + from, List.of());
+        }
+        return new Base(
+                commit,
+                label,
+                List.of(
+                        common.isEmpty()
+                                ? "no merge base with " + label
+                                        + " was found, so its own changes count, too; fetch the whole history"
+                                : "the new build lacks commits of " + label + ", so they count, too; the merge base is "
+                                        + describe(common)));
+    }
+
+    /** Returns the files that differ between the sources of two builds, including submodules; none if the sources are unknown. */
+    List<String> changes(final Arm then, final Arm now) {
+        if (then.dirty() || now.commit().equals(Environment.UNKNOWN)) {
+            return List.of();
+        }
+        final String range = then.commit() + (now.dirty() ? "" : ".." + now.commit());
+        final Stream<String> edited = git.ask(
+                        "-c",
+                        "core.quotePath=false",
+                        "diff",
+                        "--no-ext-diff",
+                        "--no-color",
+                        "--no-relative",
+                        "--submodule=diff",
+                        "-U0",
+                        range,
+                        "--")
+                .orElse("")
+                .lines()
+                .filter(line -> line.startsWith("diff --git "))
+                .map(line -> line.replaceFirst(".* (b/)?", ""));
+        final String added = now.dirty()
+                ? git.ask("ls-files", "--others", "--exclude-standard", "--full-name", ":/")
+                        .orElse("")
+                : "";
+        return Stream.concat(edited, added.lines()).toList();
     }
 
     /**

@@ -48,7 +48,7 @@ public final class ProjectBuilder {
         final boolean dirty = git.ask("status", "--porcelain")
                 .map(changes -> !changes.isBlank())
                 .orElse(true);
-        return store.keep(name, recipe.build(root), "this work tree", commit, dirty);
+        return store.keepModules(name, recipe.build(root), "this work tree", commit, dirty);
     }
 
     /**
@@ -57,8 +57,13 @@ public final class ProjectBuilder {
      * @param revision a branch, tag or commit
      */
     public Build commit(final String revision) throws IOException, InterruptedException {
-        final String commit = new Commits(root).resolve(revision);
-        final String label = revision.equals(commit) ? commit.substring(0, 7) : revision;
+        return commit(new Commits(root).base(revision, revision));
+    }
+
+    /** Returns the build of the commit with which a change is compared. */
+    public Build commit(final Commits.Base base) throws IOException, InterruptedException {
+        final String commit = base.commit();
+        final String label = base.label();
         final String name = commit + recipe.suffix();
         final Optional<Build> kept = store.find(name);
         if (kept.isPresent()) {
@@ -71,11 +76,13 @@ public final class ProjectBuilder {
         try (CommitTree tree =
                 CommitTree.checkOut(git, commit, trees.toAbsolutePath().resolve(commit))) {
             if (store.find(name).isPresent()) {
-                return commit(revision); // Another process has built this commit in the meantime.
+                return commit(base); // Another process has built this commit in the meantime.
             }
             final Path project = tree.path()
                     .resolve(top.toRealPath().relativize(root.toRealPath()).toString());
-            return store.keep(name, recipe.build(project), label, commit, false);
+            // A project of benchmarks may be newer than its library.
+            return store.keepModules(
+                    name, recipe.build(Files.exists(project) ? project : tree.path()), label, commit, false);
         }
     }
 }

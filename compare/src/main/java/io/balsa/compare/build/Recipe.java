@@ -1,90 +1,150 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.platform.FileTree;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The command that builds the benchmarks of a project. */
 public final class Recipe {
-    /** The Maven property that names the file for the class path. */
+    /** The property that names the file in which Maven or Gradle describes the modules. */
     public static final String CLASS_PATH_FILE = "versus.classpath";
 
     private static final int TOLD_LINES = 15;
 
-    /** Matches the options that can change what is built. */
-    private static final Pattern CHOICE = Pattern.compile("-P|-D(?!versus\\.)|--projects|--also-make");
-
-    private final List<String> command;
     private final List<String> choices;
-    private final @Nullable String jar;
+    private final Steps steps;
 
-    private Recipe(final List<String> command, final List<String> choices, final @Nullable String jar) {
-        this.command = List.copyOf(command);
-        this.choices = List.copyOf(choices);
-        this.jar = jar;
+    @FunctionalInterface
+    private interface Steps {
+        List<BenchmarkModule> build(Path project, Path scratch) throws IOException, InterruptedException;
     }
 
-    /** Returns the recipe for a Maven command whose last goal writes the class path. */
-    public static Recipe ofClassPath(final List<String> maven) {
-        return new Recipe(
-                maven,
-                maven.stream()
-                        .filter(word -> CHOICE.matcher(word).lookingAt())
-                        .sorted()
-                        .toList(),
-                null);
+    private Recipe(final List<String> choices, final Steps steps) {
+        this.choices = choices;
+        this.steps = steps;
+    }
+
+    /**
+     * Returns the recipe for a Maven project.
+     *
+     * @param maven the program and its options
+     * @param version the version of this plugin
+     */
+    public static Recipe ofMaven(final List<String> maven, final String version) {
+        final List<String> choices = maven.stream()
+                .skip(1)
+                .filter(word -> !word.matches("-o|-Dversus\\..*"))
+                .sorted()
+                .toList();
+        return new Recipe(List.of("package", choices.toString()), (project, scratch) -> {
+            final List<String> command = new ArrayList<>(maven);
+            if (maven.stream().noneMatch(word -> word.matches("-pl|-f|--(projects|file).*"))) {
+                MavenReactor.withLibraries(project).ifPresent(pom -> command.addAll(List.of("-f", pom.toString())));
+            }
+            command.addAll(List.of("-q", "-B", "-ntp", "-DskipTests", "-Dmaven.javadoc.skip", "-Dmaven.source.skip"));
+            // Maven would take an earlier shaded jar for up to date, and keep the old library in it.
+            command.addAll(List.of("-Dmaven.jar.forceCreation", "-Djar.forceCreation"));
+            command.addAll(List.of("package", "io.balsa:versus:" + version + ":classpath"));
+            return modules(project, command, scratch);
+        });
+    }
+
+    /** Returns the recipe for a Gradle project. It uses the project's wrapper, if there is one. */
+    public static Recipe ofGradle(final List<String> options) {
+        return new Recipe(List.of("gradle", options.toString()), (project, scratch) -> {
+            final Path script = scratch.resolve("versus.gradle");
+            try (InputStream text = Objects.requireNonNull(Recipe.class.getResourceAsStream("versus.gradle"))) {
+                Files.copy(text, script);
+            }
+            Path root = project;
+            while (Stream.of("gradlew", ".git").map(root::resolve).noneMatch(Files::exists)
+                    && root.getParent() != null) {
+                root = root.getParent();
+            }
+            final Path wrapper = root.resolve("gradlew");
+            final List<String> command =
+                    new ArrayList<>(List.of(Files.isExecutable(wrapper) ? wrapper.toString() : "gradle"));
+            command.addAll(options);
+            // A daemon would go on compiling itself beside the forks.
+            command.addAll(List.of(
+                    "-q", "--no-daemon", "--no-configuration-cache", "-I", script.toString(), "versusClasspath"));
+            return modules(project, command, scratch);
+        });
     }
 
     /**
      * Returns the recipe for a command that writes a jar.
      *
-     * @param jar path of the jar, relative to the project
+     * @param jar path of the jar, relative to the project; may be a glob pattern. Each folder with a match is a module, and its newest match counts
      */
     public static Recipe ofJar(final List<String> command, final String jar) {
-        return new Recipe(command, List.of(String.join(" ", command), jar), jar);
+        final PathMatcher pattern = Path.of("").getFileSystem().getPathMatcher("glob:" + jar.replaceFirst("^\\./", ""));
+        return new Recipe(List.of(String.join(" ", command), jar), (project, scratch) -> {
+            final long startMs = Files.getLastModifiedTime(scratch).toMillis();
+            run(project, command);
+            final Map<Path, Path> newest = new TreeMap<>();
+            try (Stream<Path> files = new File(project.toFile(), jar).isFile()
+                    ? Stream.of(project.resolve(jar))
+                    : Files.find(
+                            project,
+                            Integer.MAX_VALUE,
+                            (file, kind) -> kind.isRegularFile()
+                                    && pattern.matches(project.relativize(file))
+                                    && !project.relativize(file).startsWith(Workplace.NAME))) {
+                for (final Path file : files.sorted(
+                                Comparator.comparingLong(one -> one.toFile().lastModified()))
+                        .toList()) {
+                    final Path older = newest.put(project.relativize(file).resolveSibling("."), file);
+                    if (older != null && older.toFile().lastModified() >= startMs) {
+                        throw new IOException("the build wrote several jars that match: found=" + List.of(older, file)
+                                + "; narrow --jar " + jar);
+                    }
+                }
+            }
+            if (newest.isEmpty()) {
+                throw new IOException("the build did not write the jar: project=" + project + ", missing=" + jar);
+            }
+            return newest.entrySet().stream()
+                    .map(one -> new BenchmarkModule(
+                            List.of(one.getValue()), newest.size() == 1 ? List.of() : List.of("-name " + one.getKey())))
+                    .toList();
+        });
     }
 
     /** Returns a suffix for the name of a build. Recipes that can build different code have different suffixes. */
     String suffix() {
-        return choices.isEmpty() ? "" : "-" + Integer.toHexString(choices.hashCode());
+        return "-" + Integer.toHexString(choices.hashCode());
     }
 
-    /** Builds a project, and returns the class path of its benchmarks. */
-    List<Path> build(final Path project) throws IOException, InterruptedException {
-        if (jar == null) {
-            return classPath(project);
-        }
-        run(project, command);
-        if (!Files.isRegularFile(project.resolve(jar))) {
-            throw new IOException("the build did not write the jar: project=" + project + ", missing=" + jar);
-        }
-        return List.of(project.resolve(jar));
-    }
-
-    private List<Path> classPath(final Path project) throws IOException, InterruptedException {
-        final Path file = Files.createTempFile("classpath-", ".txt");
+    /** Builds a project, and returns its modules. */
+    List<BenchmarkModule> build(final Path project) throws IOException, InterruptedException {
+        final Path scratch = Files.createTempDirectory("versus-");
         try {
-            final List<String> all = new ArrayList<>(command);
-            all.add("-D" + CLASS_PATH_FILE + "=" + file.toAbsolutePath());
-            run(project, all);
-            final List<Path> elements = Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                    .distinct()
-                    .map(Path::of)
-                    .toList();
-            if (elements.isEmpty()) {
-                throw new IOException("no JMH benchmarks were built: project=" + project
-                        + "; check that jmh-generator-annprocess is an annotation processor of the project,"
-                        + " and whether the benchmarks need a profile (-P NAME)");
-            }
-            return elements;
+            return steps.build(project, scratch);
         } finally {
-            Files.deleteIfExists(file);
+            FileTree.delete(scratch);
         }
+    }
+
+    private static List<BenchmarkModule> modules(final Path project, final List<String> command, final Path scratch)
+            throws IOException, InterruptedException {
+        final Path file = Files.createFile(scratch.resolve("modules"));
+        command.add("-D" + CLASS_PATH_FILE + "=" + file);
+        run(project, command);
+        return BenchmarkModule.parse(Files.readString(file), file);
     }
 
     private static void run(final Path project, final List<String> command) throws IOException, InterruptedException {
@@ -96,7 +156,7 @@ public final class Recipe {
         try {
             final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .takeWhile(line -> !line.contains("To see the full stack trace"))
+                    .takeWhile(line -> !line.contains("To see the full stack trace") && !line.equals("* Try:"))
                     .map(line -> line.replaceFirst("^\\[ERROR]", "").strip())
                     .filter(line -> !line.isEmpty() && !line.equals("-> [Help 1]"))
                     .toList();

@@ -6,6 +6,7 @@ import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.RankSum;
 import io.balsa.compare.verdict.TimedCost;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
@@ -14,23 +15,39 @@ import org.apache.commons.statistics.descriptive.Median;
  * The heap memory that an operation allocates, in each arm.
  *
  * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. The measurement divides this amount among the
- * operations of the iteration. So if operations are slower, each of them seems to allocate more. This matters if a benchmark allocates so
- * little that all measured bytes could come from JMH. For such a benchmark, a change is reported only if both the bytes per operation and
- * the bytes per second have changed. For all benchmarks, the change must be statistically significant.
+ * operations of the iteration. So if operations are slower, each of them seems to allocate more. So a change must remain
+ * after the most that JMH can have allocated is subtracted. It must also be statistically significant.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks
  * @param bytesB the same in arm B
- * @param outcome REGRESSED, IMPROVED or EQUIVALENT
+ * @param outcome EQUIVALENT within the margin. Beyond it REGRESSED or IMPROVED, or INCONCLUSIVE if chance, JMH or a fixture may be the cause
  */
 public record AllocationChange(String key, double bytesA, double bytesB, Outcome outcome) {
+    /** Key of the setting with the accepted increase, in percent. */
+    public static final String MARGIN = "compare.allocation.margin";
+    /** The margin without that setting. */
+    public static final String DEFAULT_MARGIN = "2";
+    /** Key of the setting that says what an increase does: {@code fail}, the default, or {@code report}. */
+    public static final String CONSEQUENCE = "compare.allocation";
+
     /** Minimum difference in bytes per operation that is reported. A smaller difference may be caused by the profilers' own allocations. */
     private static final double LEAST_BYTES = 0.5;
 
     private static final double LEAST_SHARE = 0.02;
 
-    /** JMH and its profilers allocate less than this many bytes per nanosecond. The value equals 10 MB in an iteration of 100 ms. */
-    private static final double MOST_OF_HARNESS = 0.1;
+    /** JMH and its profilers allocate less than this many bytes per nanosecond. The value equals 1 MB in an iteration of 100 ms. */
+    private static final double MOST_OF_HARNESS = 0.01;
+
+    /** Returns the accepted increase, as a share of the old bytes. */
+    public static double margin(final Map<String, String> settings) {
+        return Double.parseDouble(settings.getOrDefault(MARGIN, DEFAULT_MARGIN)) / 100;
+    }
+
+    /** Returns whether an increase makes the whole comparison fail. */
+    public static boolean fails(final Map<String, String> settings) {
+        return !"report".equals(settings.get(CONSEQUENCE));
+    }
 
     /**
      * Compares the forks of both arms. All forks must have succeeded, and each arm needs at least one fork.
@@ -42,6 +59,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
             final String key,
             final List<ForkRecord> armA,
             final List<ForkRecord> armB,
+            final double margin,
             final double confidence,
             final List<String> remarks) {
         final double bytesA = median(values(armA, ForkRecord.Iteration::allocatedBytes));
@@ -49,7 +67,11 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         final boolean isHigher = bytesB > bytesA;
         final List<ForkRecord> less = isHigher ? armA : armB;
         final List<ForkRecord> more = isHigher ? armB : armA;
-        if (isMore(less, more, confidence)) {
+        final double enough = Math.max(LEAST_BYTES, margin * bytesA);
+        if (Math.abs(bytesB - bytesA) <= enough) {
+            return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
+        }
+        if (isMore(less, more, enough, confidence)) {
             if (TimedCost.explains(Math.abs(bytesB - bytesA), less, more, ForkRecord.Iteration::allocatedBytes)) {
                 return new AllocationChange(key, bytesA, bytesB, isHigher ? Outcome.REGRESSED : Outcome.IMPROVED);
             }
@@ -58,22 +80,23 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
                         key + ": allocates more, but perhaps only in a setup or a tear-down, so this is not judged");
             }
         }
-        return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
+        return new AllocationChange(key, bytesA, bytesB, Outcome.INCONCLUSIVE);
     }
 
     private static boolean isMore(
-            final List<ForkRecord> before, final List<ForkRecord> after, final double confidence) {
-        final ToDoubleFunction<ForkRecord.Iteration> perTime =
-                iteration -> iteration.allocatedBytes() / iteration.time();
-        return isMore(
-                        values(before, ForkRecord.Iteration::allocatedBytes),
-                        values(after, ForkRecord.Iteration::allocatedBytes),
-                        LEAST_BYTES,
-                        confidence)
-                && (median(values(before, perTime)) > MOST_OF_HARNESS
-                        || isMore(values(before, perTime), values(after, perTime), 0, confidence))
+            final List<ForkRecord> before, final List<ForkRecord> after, final double enough, final double confidence) {
+        final ToDoubleFunction<ForkRecord.Iteration> all = ForkRecord.Iteration::allocatedBytes;
+        final double harness =
+                Math.min(MOST_OF_HARNESS, median(values(before, one -> one.allocatedBytes() / one.time())));
+        final ToDoubleFunction<ForkRecord.Iteration> own = one -> one.allocatedBytes() - harness * one.time();
+        return isMore(values(before, all), values(after, all), enough, confidence)
+                && isMore(values(before, own), values(after, own), enough, confidence)
                 && ForkPairs.methods(before, after).stream()
-                        .allMatch(method -> isMore(perCall(before, method), perCall(after, method), 0, confidence));
+                        .allMatch(method -> isMore(
+                                perCall(before, method),
+                                perCall(after, method),
+                                LEAST_SHARE * median(perCall(after, method)),
+                                confidence));
     }
 
     /**
@@ -94,8 +117,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
     }
 
     private static boolean isMore(
-            final double[] then, final double[] now, final double least, final double confidence) {
-        final double enough = Math.max(least, LEAST_SHARE * median(now));
+            final double[] then, final double[] now, final double enough, final double confidence) {
         return median(now) - median(then) > enough
                 && RankSum.enough(then.length, now.length, confidence)
                 && RankSum.of(then, now, confidence).low() > enough;

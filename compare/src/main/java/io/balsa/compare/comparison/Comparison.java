@@ -12,9 +12,7 @@ import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
-import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.NoiseHistory;
-import io.balsa.compare.verdict.Precision;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -67,20 +65,8 @@ public final class Comparison {
     public ComparisonRecord run(
             final Kind kind, final Arm armA, final Arm armB, final List<String> remarks, final Progress progress)
             throws IOException, InterruptedException {
-        final ForkSession session = session(progress);
-        final List<Contest> contests = plan.benchmarks().stream()
-                .map(benchmark -> new Contest(benchmark, List.of(armA, armB)))
-                .toList();
         final int fewest = plan.fewestBlocks(plan.question(), List.of());
-        final ComparisonRecord begun = begin(kind, of(armA), of(armB), fewest, remarks);
-        session.run(
-                new ForkSchedule(contests, startedAt.toEpochMilli()),
-                () -> plan.fewestBlocks(plan.question(), session.forks()),
-                plan.seconds(),
-                forks -> ForkPairs.of(forks, armA.name(), armB.name()).stream()
-                        .allMatch(pairs -> Precision.suffices(pairs, plan.question())));
-        progress.finish();
-        return judge(begun, session.forks());
+        return measure(new Continuation(begin(kind, of(armA), of(armB), fewest, remarks), plan), armA, armB, progress);
     }
 
     /**
@@ -92,18 +78,31 @@ public final class Comparison {
             throws IOException, InterruptedException {
         ForkFile.dropUnfinishedLine(directory.forksFile());
         earlier.addAll(directory.readForks());
-        final Continuation next = new Continuation(directory.read(), earlier, plan);
-        final List<Contest> open = next.open().stream()
-                .map(benchmark -> new Contest(benchmark, List.of(armA, armB)))
-                .toList();
+        return measure(new Continuation(directory.read(), earlier, plan), armA, armB, progress);
+    }
+
+    private ComparisonRecord measure(final Continuation needs, final Arm armA, final Arm armB, final Progress progress)
+            throws IOException, InterruptedException {
         final ForkSession session = session(progress);
-        session.run(
-                new ForkSchedule(open, Instant.now().toEpochMilli()),
-                next::fewestBlocks,
-                plan.seconds(),
-                forks -> next.isKnown(forks.get(0).key(), forks));
+        session.run(schedule(armA, armB), needs, plan);
         progress.finish();
-        return judge(next.record(), session.forks());
+        final ComparisonRecord found = judge(needs.record(), session.forks());
+        final ComparisonRecord whole = found.judged(
+                found.elapsedSeconds(),
+                needs.completed(found.verdicts(), session.forks()),
+                found.allocations(),
+                found.problems(),
+                false);
+        directory.write(whole);
+        return whole;
+    }
+
+    private ForkSchedule schedule(final Arm... arms) {
+        return new ForkSchedule(
+                plan.benchmarks().stream()
+                        .map(benchmark -> new Contest(benchmark, List.of(arms)))
+                        .toList(),
+                startedAt.toEpochMilli());
     }
 
     /**
@@ -145,10 +144,7 @@ public final class Comparison {
     public List<ForkRecord> run(final Arm arm, final int forks, final Progress progress)
             throws IOException, InterruptedException {
         final ForkSession session = session(progress);
-        final List<Contest> contests = plan.benchmarks().stream()
-                .map(benchmark -> new Contest(benchmark, List.of(arm)))
-                .toList();
-        session.run(new ForkSchedule(contests, startedAt.toEpochMilli()), forks);
+        session.run(schedule(arm), forks);
         progress.finish();
         return session.forks();
     }

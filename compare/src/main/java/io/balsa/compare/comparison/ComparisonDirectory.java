@@ -38,7 +38,7 @@ public final class ComparisonDirectory {
      *
      * @param comparisons parent directory of all comparisons; created if missing
      * @param words text to append to the name of the directory, such as the commits
-     * @throws IOException if the directory cannot be created, or if another comparison started in the same second
+     * @throws IOException if the directory cannot be created
      */
     public static ComparisonDirectory create(final Path comparisons, final Instant startedAt, final String words)
             throws IOException {

@@ -11,7 +11,7 @@ import java.util.Map;
  * The benchmarks of a comparison, and its duration.
  *
  * @param benchmarks each benchmark, with the length of its forks
- * @param seconds total time for both arms; the comparison takes longer if the minimum number of forks needs more time
+ * @param seconds time limit for both arms; see {@link #secondsAtMost}
  * @param question the question to answer, with its margin
  * @param settings the settings from which this plan was made, by key; saved with the result
  */
@@ -19,6 +19,8 @@ public record ComparisonPlan(
         List<ForkPlan> benchmarks, double seconds, Question question, Map<String, String> settings) {
     /** Minimum number of pairs of forks that a 95% confidence interval needs. A block runs one pair for each benchmark. */
     private static final int FEWEST_BLOCKS = 6;
+
+    private static final double MINUTE_SECONDS = 60;
 
     /** Number of verdicts for a benchmark that measures each operation separately: one for the mean, and one for each percentile. */
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
@@ -31,15 +33,19 @@ public record ComparisonPlan(
      * @param forks the forks that have run; they show which benchmarks are groups, with more verdicts
      */
     int fewestBlocks(final Question asked, final List<ForkRecord> forks) {
-        final int verdicts = benchmarks.stream()
-                .mapToInt(plan ->
-                        (plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1) * (1 + methods(plan, forks)))
-                .sum();
+        final int verdicts = verdicts(forks);
         int pairs = FEWEST_BLOCKS;
         while (verdicts * Math.scalb(1.0, 1 - pairs) > asked.alpha()) {
             pairs++;
         }
         return pairs;
+    }
+
+    int verdicts(final List<ForkRecord> forks) {
+        return benchmarks.stream()
+                .mapToInt(plan ->
+                        (plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1) * (1 + methods(plan, forks)))
+                .sum();
     }
 
     private static int methods(final ForkPlan plan, final List<ForkRecord> forks) {
@@ -50,9 +56,14 @@ public record ComparisonPlan(
                 .orElse(0);
     }
 
-    /** Returns the approximate maximum duration of a comparison of two arms. */
+    /** Returns the approximate duration of the fewest pairs that give each benchmark a verdict. */
+    public double fewestSeconds() {
+        return secondsOf(2 * fewestBlocks(question, List.of()));
+    }
+
+    /** Returns the time at which running forks are killed. It exceeds {@link #seconds} only so that the fewest pairs can end within a minute. */
     public double secondsAtMost() {
-        return Math.max(seconds, secondsOf(2 * fewestBlocks(question, List.of())));
+        return fewestSeconds() <= MINUTE_SECONDS ? Math.max(seconds, MINUTE_SECONDS) : seconds;
     }
 
     /** Returns the approximate total duration if each benchmark runs the given number of forks. */

@@ -46,6 +46,9 @@ public record ComparisonRecord(
     /** The format version that this program writes. */
     public static final int SCHEMA_VERSION = 1;
 
+    /** This setting exists if the Maven goal ran the comparison. Advice then names properties instead of flags. */
+    public static final String BY_MAVEN = "compare.maven";
+
     /** Returns a copy in which {@code question} is replaced. */
     public ComparisonRecord asking(final Question other) {
         return with(other, remarks);

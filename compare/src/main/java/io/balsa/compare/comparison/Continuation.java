@@ -4,19 +4,30 @@ import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Margin;
+import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Precision;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which further forks must run when a finished or killed comparison is continued. */
+/** Decides which further forks must run in a new or a continued comparison. */
 final class Continuation {
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
-    private final List<ForkPlan> open;
+
+    /** Prepares a new comparison. */
+    Continuation(final ComparisonRecord begun, final ComparisonPlan plan) {
+        record = begun;
+        earlier = List.of();
+        this.plan = plan;
+    }
 
     /**
      * Prepares the next look at a comparison. A look is one judgement of all forks that have run so far.
@@ -34,50 +45,82 @@ final class Continuation {
         record = before.asking(before.question().atLook(before.question().look() + 1));
         this.earlier = List.copyOf(earlier);
         this.plan = plan;
-        open = plan.benchmarks().stream()
-                .filter(benchmark -> !isKnown(benchmark.key(), List.of()))
-                .toList();
     }
 
-    /** Returns the record of the comparison, with the number of looks (judgements) increased by one. */
+    /** Returns the record of the comparison, with the number of this look. */
     ComparisonRecord record() {
         return record;
     }
 
-    /** Returns the benchmarks that need more forks. */
-    List<ForkPlan> open() {
-        return open;
+    /** Returns the benchmarks that need more forks. A proven slowdown ends a new comparison, once each benchmark has a verdict. */
+    List<ForkPlan> open(final List<ForkRecord> added) {
+        final boolean isDecided = record.question().look() == 1
+                && plan.benchmarks().stream().allMatch(one -> missingPairs(one.key(), added) == 0)
+                && plan.benchmarks().stream().anyMatch(one -> isSlower(one.key(), added));
+        return plan.benchmarks().stream()
+                .filter(one -> !isDecided && !isKnown(one.key(), added))
+                .toList();
+    }
+
+    /** Returns how many more pairs a benchmark must run before its result can be significant. */
+    int missingPairs(final String key, final List<ForkRecord> added) {
+        return Math.max(
+                0,
+                plan.fewestBlocks(record.question(), all(added))
+                        - pairs(key, added).map(pairs -> pairs.forks() / 2).orElse(0));
+    }
+
+    /** Returns the verdicts, with an inconclusive one for each benchmark that had no time for an estimate. */
+    List<Verdict> completed(final List<Verdict> verdicts, final List<ForkRecord> added) {
+        final Map<String, Verdict> all = new LinkedHashMap<>();
+        verdicts.forEach(verdict -> all.put(verdict.key(), verdict));
+        for (final ForkPlan benchmark : plan.benchmarks()) {
+            final String key = benchmark.key();
+            final int missing = missingPairs(key, added);
+            if (missing > 0 && (!all.containsKey(key) || all.get(key).estimate() == null)) {
+                // The next look needs one more pair.
+                all.put(
+                        key,
+                        new Verdict(
+                                key,
+                                Outcome.INCONCLUSIVE,
+                                Metric.WALL_TIME,
+                                null,
+                                null,
+                                Margin.of(record.question()),
+                                missing + 1,
+                                List.of("the time was over: missing pairs of forks=" + missing)));
+            }
+        }
+        return List.copyOf(all.values());
     }
 
     /**
-     * Returns the number of blocks that must run even after the time limit. A block runs one pair of forks for each benchmark. With fewer
-     * blocks, some benchmark would have too few pairs for a significant result.
-     */
-    int fewestBlocks() {
-        final int fewestPairs = open.stream()
-                .mapToInt(benchmark -> pairs(benchmark.key(), List.of())
-                        .map(pairs -> pairs.armA().size())
-                        .orElse(0))
-                .min()
-                .orElse(0);
-        return Math.max(1, plan.fewestBlocks(record.question(), earlier) - fewestPairs);
-    }
-
-    /**
-     * Returns whether a benchmark has enough forks. The confidence interval must be narrow enough, and the benchmark must have run all
+     * Returns whether a benchmark has enough forks. Unless it is proven slower or always fails, it must be precise and have run all
      * forks that its previous verdicts recommended.
      */
     boolean isKnown(final String key, final List<ForkRecord> added) {
+        return isSlower(key, added)
+                || pairs(key, added)
+                        .filter(pairs ->
+                                missingPairs(key, added) == 0 && pairs.armA().size() >= advisedPairs(key))
+                        .filter(pairs -> pairs.armA().isEmpty() || Precision.suffices(pairs, record.question()))
+                        .isPresent();
+    }
+
+    private boolean isSlower(final String key, final List<ForkRecord> added) {
         return pairs(key, added)
-                .filter(pairs -> pairs.armA().size() >= advisedPairs(key))
-                .filter(pairs -> Precision.suffices(pairs, record.question()))
+                .filter(pairs -> Precision.provesSlower(pairs, record.question(), plan.verdicts(all(added))))
                 .isPresent();
     }
 
+    private List<ForkRecord> all(final List<ForkRecord> added) {
+        return Stream.concat(earlier.stream(), added.stream()).toList();
+    }
+
     private Optional<ForkPairs> pairs(final String key, final List<ForkRecord> added) {
-        final List<ForkRecord> forks = Stream.concat(earlier.stream(), added.stream())
-                .filter(fork -> fork.key().equals(key))
-                .toList();
+        final List<ForkRecord> forks =
+                all(added).stream().filter(fork -> fork.key().equals(key)).toList();
         return ForkPairs.of(forks, record.armA().name(), record.armB().name()).stream()
                 .findFirst();
     }

@@ -1,6 +1,7 @@
 package io.balsa.compare.comparison;
 
 import io.balsa.compare.fork.ForkFile;
+import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
@@ -8,12 +9,8 @@ import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 
 /**
  * Runs blocks of forks and saves each fork as soon as it ends.
@@ -63,45 +60,55 @@ final class ForkSession {
     }
 
     /**
-     * Runs blocks until the time is over. A benchmark stops earlier if its result is precise enough. The other benchmarks then get its
-     * time.
+     * Runs blocks until no benchmark needs more forks, or until the time is over. The time counts from the start of the progress display.
      *
-     * @param schedule the forks and their order
-     * @param fewestBlocks number of blocks in which every benchmark runs, even if this takes long
-     * @param seconds available time, measured from the start of the progress display
-     * @param isKnown decides from the forks of a benchmark whether its result is precise enough
      * @throws IOException if a JVM cannot start or a file cannot be written
      */
-    void run(
-            final ForkSchedule schedule,
-            final IntSupplier fewestBlocks,
-            final double seconds,
-            final Predicate<List<ForkRecord>> isKnown)
+    void run(final ForkSchedule schedule, final Continuation needs, final ComparisonPlan plan)
             throws IOException, InterruptedException {
-        final Set<String> known = new HashSet<>();
-        double lastSeconds = schedule.secondsPerBlock();
-        for (int block = 0; ; block++) {
-            final int fewest = fewestBlocks.getAsInt();
-            final List<ForkSchedule.Contest> next = schedule.nextBlock().stream()
-                    .filter(contest -> !known.contains(contest.plan().key()))
-                    .toList();
-            final double startSeconds = progress.elapsedSeconds();
-            if (next.isEmpty() || (block >= fewest && startSeconds + lastSeconds > seconds)) {
+        runner.limit(plan.secondsAtMost() - progress.elapsedSeconds());
+        for (int block = 0; !runner.isTimeOver(); block++) {
+            final List<ForkPlan> next = next(needs, plan);
+            if (next.isEmpty()) {
                 return;
             }
             progress.phase(
                     String.format(Locale.ROOT, "block %d, benchmarks: %d", block + 1, next.size()),
-                    lastSeconds,
-                    Math.max(seconds - startSeconds, (fewest - block) * lastSeconds));
-            run(next, block);
-            lastSeconds = progress.elapsedSeconds() - startSeconds;
-            if (block + 1 >= fewest) {
-                next.stream()
-                        .map(contest -> contest.plan().key())
-                        .filter(key -> isKnown.test(forksOf(key)))
-                        .forEach(known::add);
+                    next.stream().mapToDouble(this::pairSeconds).sum(),
+                    plan.secondsAtMost() - progress.elapsedSeconds());
+            run(
+                    schedule.nextBlock().stream()
+                            .filter(contest -> next.contains(contest.plan()))
+                            .toList(),
+                    block);
+        }
+    }
+
+    /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */
+    private List<ForkPlan> next(final Continuation needs, final ComparisonPlan plan) {
+        final List<ForkPlan> open = needs.open(forks);
+        final List<ForkPlan> lacking = open.stream()
+                .filter(one -> forks.isEmpty() || needs.missingPairs(one.key(), forks) > 0)
+                .toList();
+        double leftSeconds = (lacking.isEmpty() ? plan.seconds() : plan.secondsAtMost()) - progress.elapsedSeconds();
+        final List<ForkPlan> next = new ArrayList<>();
+        for (final ForkPlan one : lacking.isEmpty() ? open : lacking) {
+            final double seconds = Math.max(1, needs.missingPairs(one.key(), forks)) * pairSeconds(one);
+            if (seconds <= leftSeconds) {
+                next.add(one);
+                leftSeconds -= seconds;
             }
         }
+        return next.isEmpty() ? lacking.stream().limit(1).toList() : next;
+    }
+
+    private double pairSeconds(final ForkPlan plan) {
+        return 2
+                * forks.stream()
+                        .filter(fork -> fork.key().equals(plan.key()))
+                        .mapToDouble(ForkRecord::seconds)
+                        .average()
+                        .orElse(plan.seconds());
     }
 
     private void run(final List<ForkSchedule.Contest> contests, final int block)
@@ -127,14 +134,10 @@ final class ForkSession {
                                 + " If it is only slow, choose longer iterations");
             }
         }
-        if (block == 0 && failures == run) {
+        if (block == 0 && run > 0 && failures == run) {
             throw new IOException("no fork of the first block succeeded: failed=" + failures
                     + "; see the failures above; more blocks would fail in the same way");
         }
-    }
-
-    private List<ForkRecord> forksOf(final String key) {
-        return forks.stream().filter(fork -> fork.key().equals(key)).toList();
     }
 
     /** Returns the forks that have run so far, in order. */

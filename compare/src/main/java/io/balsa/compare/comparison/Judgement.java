@@ -5,7 +5,6 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.NoiseHistory;
-import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +33,7 @@ public final class Judgement {
         forks.forEach(fork -> fork.details().remarks().forEach(remark -> remarks.add(fork.key() + ": " + remark)));
         keys(forks)
                 .forEach(key -> addLoneMethods(key, measured(forks, key, armA), measured(forks, key, armB), remarks));
-        final List<AllocationChange> allocations = allocations(forks, armA, armB, begun.question(), remarks);
+        final List<AllocationChange> allocations = allocations(forks, armA, armB, begun, remarks);
         return begun.remarking(remarks)
                 .judged(
                         seconds(begun, forks),
@@ -88,7 +87,7 @@ public final class Judgement {
             final List<ForkRecord> forks,
             final String armA,
             final String armB,
-            final Question question,
+            final ComparisonRecord begun,
             final List<String> remarks) {
         final List<AllocationChange> allocations = new ArrayList<>();
         final List<String> keys = keys(forks);
@@ -96,8 +95,13 @@ public final class Judgement {
             final List<ForkRecord> measuredA = measured(forks, key, armA);
             final List<ForkRecord> measuredB = measured(forks, key, armB);
             if (!measuredA.isEmpty() && !measuredB.isEmpty() && !Starts.areIn(forks)) {
-                allocations.add(
-                        AllocationChange.of(key, measuredA, measuredB, 1 - question.alpha() / keys.size(), remarks));
+                allocations.add(AllocationChange.of(
+                        key,
+                        measuredA,
+                        measuredB,
+                        AllocationChange.margin(begun.settings()),
+                        1 - begun.question().alpha() / keys.size(),
+                        remarks));
             }
         }
         return List.copyOf(allocations);

@@ -40,15 +40,11 @@ public final class BenchmarkChoice {
      *     similar names
      */
     public List<ForkPlan> find(final String wanted, final ForkEffort effort) {
-        final Matcher parts = WANTED.matcher(wanted.strip());
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("not a benchmark: found=" + wanted);
-        }
-        final Map<String, String> held = parts.group(2) == null ? Map.of() : ForkPlan.parameters(parts.group(2));
+        final Matcher parts = parts(wanted);
         final List<ForkPlan> plans = new ArrayList<>();
         for (final JmhBenchmark benchmark : matching(parts.group(1))) {
             final ForkPlan.Mode mode = ForkPlan.Mode.of(parts.group(3) == null ? benchmark.suffix() : parts.group(3));
-            for (final Map<String, String> parameters : combinations(benchmark, held)) {
+            for (final Map<String, String> parameters : combinations(benchmark, held(parts))) {
                 plans.add(effort.plan(shortName(benchmark), parameters, mode));
             }
         }
@@ -56,6 +52,48 @@ public final class BenchmarkChoice {
             throw new IllegalArgumentException("no such benchmark: " + parts.group(1) + "; " + near(parts.group(1)));
         }
         return plans;
+    }
+
+    /**
+     * Removes the plans whose short name or parameters match one of the texts.
+     *
+     * @throws IllegalArgumentException if a text is not a regular expression, or if no plan remains
+     */
+    public static List<ForkPlan> without(final List<ForkPlan> plans, final List<String> unwanted) {
+        return new BenchmarkChoice(List.of()).exclude(plans, unwanted);
+    }
+
+    /** Works as {@link #without}, but also matches the packages of the benchmarks. */
+    public List<ForkPlan> exclude(final List<ForkPlan> plans, final List<String> unwanted) {
+        final List<ForkPlan> rest = plans.stream()
+                .filter(plan -> unwanted.stream().noneMatch(text -> covers(text, plan)))
+                .toList();
+        if (rest.isEmpty()) {
+            throw new IllegalArgumentException("all benchmarks are excluded: exclude=" + unwanted);
+        }
+        return rest;
+    }
+
+    private boolean covers(final String text, final ForkPlan plan) {
+        final Matcher parts = parts(text);
+        final String name = parts.group(1);
+        final List<JmhBenchmark> named = matching(name);
+        return plan.parameters().entrySet().containsAll(held(parts).entrySet())
+                && (named.isEmpty()
+                        ? Pattern.compile(name).matcher(plan.key()).find()
+                        : named.stream().anyMatch(one -> one.isCalled(plan.benchmark())));
+    }
+
+    private static Matcher parts(final String wanted) {
+        final Matcher parts = WANTED.matcher(wanted.strip());
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("not a benchmark: found=" + wanted);
+        }
+        return parts;
+    }
+
+    private static Map<String, String> held(final Matcher parts) {
+        return parts.group(2) == null ? Map.of() : ForkPlan.parameters(parts.group(2));
     }
 
     /** Returns the names of the matching benchmarks that another build lacks. The text must be valid for {@link #find} in that build. */

@@ -8,9 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the command line of a fork.
@@ -23,7 +28,7 @@ import java.util.regex.Pattern;
 final class ForkCommand {
     private final Path ownJar;
     private final Path scratch;
-    private final Map<List<Path>, ArmListing> listed = new HashMap<>();
+    private final Map<List<Path>, Map<BenchmarkModule, ArmListing>> listed = new HashMap<>();
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -42,18 +47,20 @@ final class ForkCommand {
             throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(java(arm)));
         command.addAll(flags(arm, plan));
-        command.addAll(listing(arm).flags());
+        final Map.Entry<BenchmarkModule, ArmListing> module = moduleOf(arm, plan);
+        command.addAll(module.getValue().flags());
         command.addAll(List.of(
                 seat,
                 // Some results are read from the output, so numbers must have an English format.
                 "-Duser.language=en",
                 "-Djmh.ignoreLock=true",
                 "-cp",
-                classPath(arm),
+                classPath(module.getKey()),
                 ForkMain.class.getName()));
         plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-tu", "ns", "-foe", "true"));
+        module.getKey().values("threads").forEach(threads -> command.addAll(List.of("-t", threads)));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
             command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
@@ -78,8 +85,11 @@ final class ForkCommand {
         return arm.javaHome().resolve("bin").resolve("java").toString();
     }
 
-    private String classPath(final Arm arm) throws IOException {
-        return ForkHelpers.jar() + File.pathSeparator + arm.jar() + File.pathSeparator + ownJar;
+    private String classPath(final BenchmarkModule module) throws IOException {
+        return Stream.of(List.of(ForkHelpers.jar()), module.classPath(), List.of(ownJar))
+                .flatMap(List::stream)
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /**
@@ -88,25 +98,45 @@ final class ForkCommand {
      * @throws IOException if the build cannot list them; the message contains its output
      */
     List<JmhBenchmark> benchmarks(final Arm arm) throws IOException, InterruptedException {
-        return listing(arm).benchmarks();
+        final Map<String, JmhBenchmark> all = new TreeMap<>();
+        listings(arm).values().forEach(listing -> listing.benchmarks()
+                .forEach(one -> all.putIfAbsent(one.name(), one)));
+        return List.copyOf(all.values());
     }
 
-    private ArmListing listing(final Arm arm) throws IOException, InterruptedException {
-        ArmListing found = listed.get(List.of(arm.jar(), arm.javaHome()));
+    /** Returns the first module that has a benchmark. A later one may have it only through a dependency. */
+    Map.Entry<BenchmarkModule, ArmListing> moduleOf(final Arm arm, final ForkPlan plan)
+            throws IOException, InterruptedException {
+        final Set<Map.Entry<BenchmarkModule, ArmListing>> modules =
+                listings(arm).entrySet();
+        return modules.stream()
+                .filter(module ->
+                        module.getValue().benchmarks().stream().anyMatch(one -> one.isCalled(plan.benchmark())))
+                .findFirst()
+                .orElse(modules.iterator().next());
+    }
+
+    private Map<BenchmarkModule, ArmListing> listings(final Arm arm) throws IOException, InterruptedException {
+        Map<BenchmarkModule, ArmListing> found = listed.get(List.of(arm.jar(), arm.javaHome()));
         if (found == null) {
-            found = list(arm);
+            found = new LinkedHashMap<>();
+            for (final BenchmarkModule module : BenchmarkModule.of(arm.jar())) {
+                if (module.hasBenchmarks()) {
+                    found.put(module, list(arm, module));
+                }
+            }
             listed.put(List.of(arm.jar(), arm.javaHome()), found);
         }
         return found;
     }
 
-    private ArmListing list(final Arm arm) throws IOException, InterruptedException {
+    private ArmListing list(final Arm arm, final BenchmarkModule module) throws IOException, InterruptedException {
         final Path file = Files.createTempFile(scratch, "benchmarks-", ".list");
         final Path log = Files.createTempFile(scratch, "benchmarks-", ".log");
         try {
             final List<String> command = new ArrayList<>(List.of(java(arm)));
             command.addAll(arm.jvmArguments());
-            command.addAll(List.of("-cp", classPath(arm), BenchmarkLister.class.getName(), file.toString()));
+            command.addAll(List.of("-cp", classPath(module), BenchmarkLister.class.getName(), file.toString()));
             final Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
@@ -114,7 +144,7 @@ final class ForkCommand {
             try {
                 if (process.waitFor() != 0) {
                     throw new IOException(
-                            "this build has no JMH benchmarks: build=" + arm.jar() + ", output="
+                            "this build has no JMH benchmarks: build=" + arm.label() + ", output="
                                     + ForeignText.lines(log).stream()
                                             .findFirst()
                                             .orElse("nothing")
@@ -124,7 +154,7 @@ final class ForkCommand {
                 process.destroyForcibly();
             }
             try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
-                return withHints(ArmListing.read(in));
+                return withHints(ArmListing.read(in), module);
             }
         } finally {
             Files.deleteIfExists(file);
@@ -133,7 +163,7 @@ final class ForkCommand {
     }
 
     /** Writes JMH's commands for the JIT compiler to a file that is deleted when this process ends. */
-    private static ArmListing withHints(final ArmListing listing) throws IOException {
+    private static ArmListing withHints(final ArmListing listing, final BenchmarkModule module) throws IOException {
         final Path hints = Files.createTempFile("versus-", ".hints");
         hints.toFile().deleteOnExit();
         Files.write(hints, listing.hints());
@@ -141,6 +171,6 @@ final class ForkCommand {
         if (!listing.hints().isEmpty()) {
             flags.add(BenchmarkLister.HINTS + hints);
         }
-        return new ArmListing(listing.benchmarks(), flags, listing.hints());
+        return new ArmListing(module.configure(listing.benchmarks()), flags, listing.hints());
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +60,8 @@ public final class ForkRunner {
     private final Map<ForkPlan, Apart> apart = new HashMap<>();
 
     private boolean hung;
+    private volatile boolean isTimeOver;
+    private volatile List<Process> running = List.of();
 
     /** The order of forks that run one after the other, and the reason for the reader. */
     private record Apart(FairOrder<Arm> order, String remark) {}
@@ -91,11 +94,34 @@ public final class ForkRunner {
      *
      * @param block number of the block
      * @param order position of the first of these forks in the comparison
-     * @return one record per arm, in the order of the arms
+     * @return one record per arm, in the order of the arms; none if the {@link #limit} was reached
      * @throws IOException if a JVM cannot start or a file cannot be written
      * @throws InterruptedException if the thread is interrupted; the forks are killed
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
+            throws IOException, InterruptedException {
+        final List<ForkRecord> records = isTimeOver() ? List.of() : runSomehow(contest, block, order);
+        return isTimeOver() ? List.of() : records;
+    }
+
+    /** Kills the forks that still run after this time. */
+    public void limit(final double seconds) {
+        CompletableFuture.delayedExecutor((long) (MS_PER_SECOND * seconds), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    isTimeOver = true;
+                    // The shutdown hooks of a fork get a moment to delete its files.
+                    running.forEach(Process::destroy);
+                    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
+                            .execute(() -> running.forEach(Process::destroyForcibly));
+                });
+    }
+
+    /** Returns whether the {@link #limit} was reached. */
+    public boolean isTimeOver() {
+        return isTimeOver;
+    }
+
+    private List<ForkRecord> runSomehow(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
         final Apart known = apart.get(contest.plan());
         if (known != null) {
@@ -171,6 +197,11 @@ public final class ForkRunner {
         return command.benchmarks(arm);
     }
 
+    /** Returns the module in which an arm runs a benchmark. */
+    public BenchmarkModule module(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        return command.moduleOf(arm, plan).getKey();
+    }
+
     /** Returns the log file of the last fork that ran with a profiler. */
     public Path log() {
         return log(0);
@@ -197,6 +228,10 @@ public final class ForkRunner {
         try (Turns turns = new Turns(random)) {
             for (int number = 0; number < contest.arms().size(); number++) {
                 processes.add(start(contest, number, turns.seat(number), profilers));
+            }
+            running = List.copyOf(processes);
+            if (isTimeOver) {
+                return List.of();
             }
             final int patienceMs = patienceMs(contest.plan());
             try {

@@ -23,7 +23,7 @@ public final class BisectMojo extends ProjectMojo {
         if (good == null) {
             throw new MojoFailureException("name a commit without the slowdown: -Dgood=COMMIT");
         }
-        if (comparison().bisect(builder(), good, bad, wanted()) != Standing.REGRESSED) {
+        if (versus("bisect", good, bad) != Standing.REGRESSED) {
             throw new MojoFailureException("no single commit was found, see above");
         }
     }

@@ -1,12 +1,16 @@
 package io.balsa.compare.maven;
 
 import io.balsa.compare.build.Recipe;
+import io.balsa.compare.fork.BenchmarkModule;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -16,7 +20,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the class path of a module that has JMH benchmarks, in its code or its tests. The goal {@code compare} runs this goal automatically. */
+/** Describes a module: its packaged jar, its tests and its dependencies. The goal {@code compare} runs this goal automatically. */
 @Mojo(name = "classpath", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 public final class ClassPathMojo extends AbstractMojo {
     /** Name of the property that holds the path of the output file. */
@@ -27,7 +31,7 @@ public final class ClassPathMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project}", readonly = true, required = true)
     private @Nullable MavenProject project;
 
-    /** File for the class path, one line per element. */
+    /** File to which the description is appended. */
     @Parameter(property = FILE, required = true)
     private @Nullable String file;
 
@@ -36,18 +40,25 @@ public final class ClassPathMojo extends AbstractMojo {
         if (project == null || file == null) {
             throw new MojoExecutionException("the property " + FILE + " names no file");
         }
-        final List<Path> own = List.of(
-                Path.of(project.getBuild().getOutputDirectory()),
-                Path.of(project.getBuild().getTestOutputDirectory()));
-        if (own.stream().noneMatch(classes -> Files.isRegularFile(classes.resolve("META-INF/BenchmarkList")))) {
-            return;
+        final Path classes = Path.of(project.getBuild().getOutputDirectory());
+        final Path tests = Path.of(project.getBuild().getTestOutputDirectory());
+        final File packaged = project.getArtifact().getFile();
+        final Path shipped = packaged != null && packaged.getName().endsWith(".jar") ? packaged.toPath() : classes;
+        final List<String> options = new ArrayList<>(List.of("-name " + project.getArtifactId()));
+        if (Stream.of(classes, tests)
+                .allMatch(own -> own.resolve("META-INF/BenchmarkList").toFile().length() == 0)) {
+            options.add("-library true");
         }
         try {
-            final List<String> elements = project.getTestClasspathElements();
+            final List<Path> elements = project.getTestClasspathElements().stream()
+                    .map(Path::of)
+                    .map(element -> element.equals(classes) ? shipped : element)
+                    .filter(Files::exists)
+                    .toList();
             synchronized (ONE_WRITER) {
-                Files.write(
+                Files.writeString(
                         Path.of(file),
-                        elements,
+                        elements.isEmpty() ? "" : new BenchmarkModule(elements, options).text(),
                         StandardCharsets.UTF_8,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);

@@ -1,6 +1,5 @@
 package io.balsa.compare.maven;
 
-import io.balsa.compare.flames.ProfileEvent;
 import java.io.IOException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -22,12 +21,9 @@ public final class FlameMojo extends ProjectMojo {
 
     @Override
     void run() throws IOException, InterruptedException {
-        final ProfileEvent sampled = ProfileEvent.parse(event);
-        final String name = ".now-" + ProcessHandle.current().pid();
-        try {
-            comparison().flames(builder().commit(base), builder().here(name), wanted(), sampled, seconds);
-        } finally {
-            place().builds().remove(name);
-        }
+        option("base", base);
+        option("event", event);
+        option("seconds", seconds);
+        versus("flame");
     }
 }

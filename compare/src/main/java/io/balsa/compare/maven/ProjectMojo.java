@@ -1,11 +1,8 @@
 package io.balsa.compare.maven;
 
-import io.balsa.compare.BuildComparison;
-import io.balsa.compare.build.ProjectBuilder;
+import io.balsa.compare.CompareVerb;
 import io.balsa.compare.build.Recipe;
-import io.balsa.compare.build.Workplace;
-import io.balsa.compare.fork.ForkEffort;
-import io.balsa.compare.verdict.Question;
+import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,9 +33,17 @@ public abstract class ProjectMojo extends AbstractMojo {
     @Parameter(property = "benchmarks")
     private @Nullable String benchmarks;
 
-    /** Approximate duration in minutes. The comparison ends earlier if the result is clear. */
-    @Parameter(property = "minutes", defaultValue = "10")
-    private double minutes;
+    /** The benchmarks to leave out, in the same syntax. */
+    @Parameter(property = "versus.exclude")
+    private @Nullable String exclude;
+
+    /** Run the new build's benchmarks against the old library, too. */
+    @Parameter(property = "versus.newBenchmarks", defaultValue = "false")
+    private boolean newBenchmarks;
+
+    /** Time limit for measuring. Default: 10, or more if the benchmarks are too many for that. */
+    @Parameter(property = "minutes")
+    private @Nullable String minutes;
 
     /** The slowdown that you accept, in percent. */
     @Parameter(property = "margin", defaultValue = "5")
@@ -56,6 +61,8 @@ public abstract class ProjectMojo extends AbstractMojo {
     @Parameter(property = "versus.iterationMs", defaultValue = "100")
     private int iterationMs;
 
+    private final List<String> arguments = new ArrayList<>();
+
     ProjectMojo() {}
 
     @Override
@@ -63,9 +70,9 @@ public abstract class ProjectMojo extends AbstractMojo {
         try {
             run();
         } catch (final IllegalArgumentException e) {
-            throw new MojoFailureException(String.valueOf(e.getMessage()), e);
+            throw new MojoFailureException(withProperties(String.valueOf(e.getMessage())), e);
         } catch (final IOException e) {
-            throw new MojoExecutionException(String.valueOf(e.getMessage()), e);
+            throw new MojoExecutionException(withProperties(String.valueOf(e.getMessage())), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted", e);
@@ -74,38 +81,45 @@ public abstract class ProjectMojo extends AbstractMojo {
 
     abstract void run() throws IOException, InterruptedException, MojoFailureException;
 
-    private Path root() {
-        return Path.of(required(session).getExecutionRootDirectory());
+    /** Passes an option to the command, unless its value is null. */
+    final void option(final String name, final @Nullable Object value) {
+        if (value != null) {
+            arguments.add("--" + name + "=" + value);
+        }
     }
 
-    final Workplace place() throws IOException {
-        return Workplace.at(root().resolve(Workplace.NAME));
+    /** Runs a command of Versus, with all options. */
+    final Standing versus(final String... words) throws IOException, InterruptedException {
+        option("benchmarks", benchmarks);
+        option("exclude", exclude);
+        option("new-benchmarks", newBenchmarks);
+        option("minutes", minutes);
+        option("margin", margin);
+        option("warmup-iterations", warmupIterations);
+        option("iterations", iterations);
+        option("iteration-ms", iterationMs);
+        arguments.addAll(List.of(words));
+        final Recipe recipe =
+                Recipe.ofMaven(command(required(session)), required(execution).getVersion());
+        return new CompareVerb(Path.of(required(session).getExecutionRootDirectory()), recipe)
+                .forMaven()
+                .run(arguments.toArray(String[]::new));
     }
 
-    final ProjectBuilder builder() throws IOException {
-        return place().builder(root(), Recipe.ofClassPath(command(required(session))), line -> getLog().info(line));
+    /** Replaces the flags in a message with the properties that set them. */
+    static String withProperties(final String message) {
+        return message.replaceAll("--(" + String.join("|", OWN) + ")\\b", "-D$1")
+                .replace("--new-benchmarks", "-Dversus.newBenchmarks")
+                .replace("--allow-identical", "-Dversus.allowIdentical")
+                .replaceAll("--(allocation|list)\\b", "-Dversus.$1");
     }
 
-    final BuildComparison comparison() throws IOException {
-        return new BuildComparison(
-                        place(),
-                        new ForkEffort(warmupIterations, iterations, iterationMs),
-                        minutes,
-                        Question.ofPercent(margin),
-                        List.of())
-                .in(root());
-    }
-
-    final List<String> wanted() {
-        return benchmarks == null ? List.of() : List.of(benchmarks);
-    }
-
-    /** Returns a command that runs Maven with the options of this process. The command compiles the tests, and then writes the class path. */
-    private List<String> command(final MavenSession here) {
+    /** Returns a command that runs Maven with the options of this process. */
+    private static List<String> command(final MavenSession here) {
         final MavenExecutionRequest request = here.getRequest();
         final String home = here.getSystemProperties().getProperty("maven.home");
         final List<String> command = new ArrayList<>(
-                List.of(home == null ? "mvn" : Path.of(home, "bin", "mvn").toString(), "-q", "-B", "-ntp"));
+                List.of(home == null ? "mvn" : Path.of(home, "bin", "mvn").toString()));
         if (request.isOffline()) {
             command.add("-o");
         }
@@ -122,9 +136,6 @@ public abstract class ProjectMojo extends AbstractMojo {
                 command.add("-D" + key + "=" + value);
             }
         });
-        final MojoExecution own = required(execution);
-        command.addAll(List.of(
-                "test-compile", own.getGroupId() + ":" + own.getArtifactId() + ":" + own.getVersion() + ":classpath"));
         return command;
     }
 

@@ -20,16 +20,18 @@ public final class StampedDirectory {
      *
      * @param parent parent directory; created if missing
      * @param words end of the name, such as the commits
-     * @throws IOException if the directory cannot be created, or if another one was created for the same second
+     * @throws IOException if the directory cannot be created
      */
     public static Path create(final Path parent, final Instant startedAt, final String words) throws IOException {
-        final Path path = parent.resolve(STAMP.format(startedAt) + "-" + words);
+        final String name = STAMP.format(startedAt) + "-" + words;
         Files.createDirectories(parent);
-        try {
-            return Files.createDirectory(path);
-        } catch (final FileAlreadyExistsException e) {
-            throw new IOException(
-                    "another run or comparison was started in the same second: directory=" + path + "; try again", e);
+        int number = 1;
+        while (true) {
+            try {
+                return Files.createDirectory(parent.resolve(number == 1 ? name : name + "-" + number));
+            } catch (final FileAlreadyExistsException e) {
+                number++;
+            }
         }
     }
 }

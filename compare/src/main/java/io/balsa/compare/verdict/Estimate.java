@@ -23,9 +23,8 @@ public record Estimate(double effect, double low, double high, double confidence
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, %s interval %s to %s, p %.2g, n %d",
+                "%s, interval %s to %s, p %.2g, n %d",
                 Percent.signed(effect),
-                Percent.share(confidence),
                 Percent.signed(low),
                 Percent.signed(high),
                 p,

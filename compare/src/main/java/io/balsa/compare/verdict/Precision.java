@@ -1,17 +1,18 @@
 package io.balsa.compare.verdict;
 
 import java.util.Arrays;
+import org.apache.commons.statistics.descriptive.Variance;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Decides whether a benchmark has enough forks. It has enough if each of its intervals is at most half as wide as the margin. More forks would
- * then rarely change a verdict.
+ * Decides whether a benchmark has enough forks.
  *
- * <p>The decision uses only the width of an interval, not its position. Stopping as soon as the result looks good would increase the error
- * rate. Stopping as soon as the result is precise does not have this problem; {@code ErrorRatesTest} checks this. A benchmark also goes on while
- * {@link Bursts} are suspected but not proven.
+ * <p>Stopping as soon as an ordinary interval gives an answer would multiply the error rate. Two rules are safe, as {@code ErrorRatesTest}
+ * checks. The first ignores the position of the interval: it must be at most half as wide as the margin. The second needs a far higher
+ * confidence, {@link Question#confidenceToStop}. Ranks of a few pairs cannot reach that confidence, so Student's t must confirm their answer.
  */
 public final class Precision {
-    /** Minimum number of pairs of forks. With fewer pairs, even the width of the interval is uncertain. */
+    /** Minimum number of pairs for a benchmark that passes. Fewer pairs could miss rare {@link Bursts} and {@link Sleeps}. */
     private static final int FEWEST_PAIRS = 12;
 
     private Precision() {}
@@ -19,6 +20,23 @@ public final class Precision {
     /** Returns whether the result is precise enough, so that more forks are not needed. */
     public static boolean suffices(final ForkPairs pairs, final Question question) {
         return pairs.withMethods().stream().allMatch(part -> isKnown(part, question));
+    }
+
+    /**
+     * Returns whether a benchmark is slower beyond doubt.
+     *
+     * @param verdicts number of verdicts in the comparison; the answer must survive Holm's adjustment for them
+     */
+    public static boolean provesSlower(final ForkPairs pairs, final Question question, final int verdicts) {
+        return pairs.withMethods().stream().anyMatch(part -> {
+            final Verdict verdict = Judge.paired(part, question);
+            final Estimate estimate = verdict.estimate();
+            return verdict.outcome() == Outcome.REGRESSED
+                    && estimate != null
+                    && estimate.low() > question.margin()
+                    && estimate.p() * verdicts <= question.alpha()
+                    && bound(part.logRatios(verdict.metric()), question, -1) > 0;
+        });
     }
 
     private static boolean isKnown(final ForkPairs pairs, final Question question) {
@@ -34,6 +52,19 @@ public final class Precision {
 
     private static boolean isSharp(final ForkPairs pairs, final Quantity quantity, final Question question) {
         final Estimate estimate = quantity.paired(pairs, question.confidence());
-        return estimate.high() - estimate.low() <= quantity.ask(question).margin() / 2;
+        final double margin = quantity.ask(question).margin();
+        final double[] ratios = pairs.logRatios(quantity);
+        return estimate.high() - estimate.low() <= margin / 2
+                || Math.max(estimate.high(), bound(ratios, question, 1)) < margin
+                || Math.min(estimate.low(), bound(ratios, question, -1)) > margin;
+    }
+
+    /** Returns the lower (-1) or upper (1) end of the interval that allows an early stop. */
+    private static double bound(final double[] ratios, final Question question, final int side) {
+        final int n = ratios.length;
+        final double risk = 1 - question.confidenceToStop(n, SignedRank.fewestPairs(question.confidence()));
+        final double error = Math.sqrt(Variance.of(ratios).getAsDouble() / n);
+        return Arrays.stream(ratios).sum() / n
+                + side * error * TDistribution.of(n - 1).inverseSurvivalProbability(risk / 2);
     }
 }

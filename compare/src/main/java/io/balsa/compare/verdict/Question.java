@@ -24,6 +24,8 @@ public record Question(double margin, int look) {
     /** Maximum number of looks (times that a comparison is judged). The error rate allowed for the last look is practically 0. */
     private static final int LAST_LOOK = 30;
 
+    private static final double EARLY_SHARE = 0.02;
+
     /** Checks the values. */
     public Question {
         if (!(margin > 0) || !Double.isFinite(margin)) {
@@ -61,6 +63,16 @@ public record Question(double margin, int look) {
     /** Returns the confidence of the intervals of this look. */
     public double confidence() {
         return 1 - alpha();
+    }
+
+    /**
+     * Returns the confidence that is needed to stop early because of what the pairs show. The check follows every pair. Its error rates form a
+     * telescoping series, whose sum is a fiftieth of this look's rate.
+     *
+     * @param fewestPairs number of pairs at the first check
+     */
+    public double confidenceToStop(final int pairs, final int fewestPairs) {
+        return 1 - EARLY_SHARE * alpha() * fewestPairs / (pairs * (pairs + 1.0));
     }
 
     /** Returns the answer for an estimate. Its interval must have the confidence of this look. */

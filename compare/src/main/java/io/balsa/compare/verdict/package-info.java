@@ -39,8 +39,8 @@
  * margins. The comparison also counts how often threads sleep, but does not measure how long they sleep
  * ({@link io.balsa.compare.verdict.Sleeps}).
  *
- * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
- * its margin. The remaining time goes to the other benchmarks ({@link io.balsa.compare.verdict.Precision}).
+ * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its result is precise or
+ * beyond doubt. The remaining time goes to the other benchmarks ({@link io.balsa.compare.verdict.Precision}).
  *
  * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs with the new forks,
  * and the speed of the machine may have changed since they ran. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore

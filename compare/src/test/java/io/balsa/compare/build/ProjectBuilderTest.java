@@ -37,7 +37,7 @@ class ProjectBuilderTest {
         final List<String> command = new ArrayList<>(List.of("sh", "-c", MAVEN, "mvn"));
         command.addAll(List.of(options));
         return new ProjectBuilder(
-                        repository.path(), store, folder.resolve("trees"), Recipe.ofClassPath(command), told::add)
+                        repository.path(), store, folder.resolve("trees"), Recipe.ofMaven(command, "1"), told::add)
                 .commit("HEAD");
     }
 
@@ -84,7 +84,7 @@ class ProjectBuilderTest {
                 repository.path(),
                 store,
                 folder.resolve("trees"),
-                Recipe.ofClassPath(List.of("sh", "-c", output)),
+                Recipe.ofMaven(List.of("sh", "-c", output), "1"),
                 told::add);
 
         assertThatThrownBy(() -> builder.here("main"))

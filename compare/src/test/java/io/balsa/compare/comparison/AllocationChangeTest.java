@@ -42,7 +42,8 @@ class AllocationChangeTest {
     }
 
     private static Outcome outcome(final List<ForkRecord> armA, final List<ForkRecord> armB) {
-        return AllocationChange.of("b", armA, armB, 0.95, new ArrayList<>()).outcome();
+        return AllocationChange.of("b", armA, armB, 0.02, 0.95, new ArrayList<>())
+                .outcome();
     }
 
     @Test
@@ -60,13 +61,13 @@ class AllocationChangeTest {
         final List<ForkRecord> without = forks(80, 0, 10_000).subList(0, 4);
         final List<ForkRecord> with = forks(80, 24, 10_000).subList(0, 4);
 
-        assertThat(AllocationChange.of("b", without, with, 0.95, new ArrayList<>())
+        assertThat(AllocationChange.of("b", without, with, 0.02, 0.95, new ArrayList<>())
                         .outcome())
                 .isEqualTo(Outcome.REGRESSED);
-        assertThat(AllocationChange.of("b", without, with, 0.995, new ArrayList<>())
+        assertThat(AllocationChange.of("b", without, with, 0.02, 0.995, new ArrayList<>())
                         .outcome())
                 .as("by chance, one of ten looks like this")
-                .isEqualTo(Outcome.EQUIVALENT);
+                .isEqualTo(Outcome.INCONCLUSIVE);
     }
 
     @Test
@@ -76,13 +77,25 @@ class AllocationChangeTest {
     }
 
     @Test
-    void shouldReportNothingWhenOnlyTheHarnessAllocates() {
+    void shouldReportNoChangeWhenOnlyTheHarnessAllocates() {
         final List<ForkRecord> fast = forks(80_000, 0, 100_000);
         final List<ForkRecord> slow = forks(100_000, 0, 100_000);
 
-        assertThat(AllocationChange.of("b", fast, slow, 0.95, new ArrayList<>()).bytesB())
+        assertThat(AllocationChange.of("b", fast, slow, 0.02, 0.95, new ArrayList<>())
+                        .bytesB())
                 .isGreaterThan(100);
-        assertThat(outcome(fast, slow)).isEqualTo(Outcome.EQUIVALENT);
-        assertThat(outcome(slow, fast)).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(outcome(fast, slow)).isEqualTo(Outcome.INCONCLUSIVE);
+        assertThat(outcome(slow, fast)).isEqualTo(Outcome.INCONCLUSIVE);
+    }
+
+    @Test
+    void shouldJudgeASlowOperationByItsOwnMargin() {
+        final List<ForkRecord> then = forks(1e8, 5e6, 10_000);
+        final List<ForkRecord> now = forks(1.2e8, 6e6, 10_000);
+
+        assertThat(outcome(then, now)).isEqualTo(Outcome.REGRESSED);
+        assertThat(AllocationChange.of("b", then, now, 0.25, 0.95, new ArrayList<>())
+                        .outcome())
+                .isEqualTo(Outcome.EQUIVALENT);
     }
 }

@@ -38,11 +38,12 @@ class ComparisonTest {
     /** If all pairs agree, eight pairs give p = 1/128 and nine give 1/256. With eight verdicts, the first must pass 0.05 / 8. */
     @ParameterizedTest
     @CsvSource({"A.a, 6", "A.a;B.b, 7", "A.a@sample, 8", "A.a;B.b;C.c;D.d;E.e@sample, 9"})
-    void shouldRunEnoughBlocksForAResultWhenTimeIsShort(final String benchmarks, final int blocks) {
+    void shouldExceedTheLimitOnlyWhenTheFewestBlocksFitIntoAMinute(final String benchmarks, final int blocks) {
         final ComparisonPlan plan = plan(benchmarks, 0.6);
 
         assertThat(plan.fewestBlocks(Question.DEFAULT, List.of())).isEqualTo(blocks);
-        assertThat(plan.secondsAtMost()).isEqualTo(plan.secondsOf(2 * blocks));
+        assertThat(plan.fewestSeconds()).isEqualTo(plan.secondsOf(2 * blocks));
+        assertThat(plan.secondsAtMost()).isEqualTo(plan.benchmarks().size() == 1 ? 60 : 0.6);
         assertThat(plan(benchmarks, 600).secondsAtMost()).isEqualTo(600);
     }
 

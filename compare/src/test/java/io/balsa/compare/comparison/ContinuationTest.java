@@ -38,23 +38,25 @@ class ContinuationTest {
     void shouldRunABenchmarkWhenTheComparisonWasKilledBeforeItsFirstFork() throws IOException {
         final Continuation next = new Continuation(BEGUN, SampleForks.pairs(1, 1), plan("Log.append", "Log.read"));
 
-        assertThat(next.open()).extracting(ForkPlan::key).containsExactly("Log.append", "Log.read");
+        assertThat(next.open(List.of())).extracting(ForkPlan::key).containsExactly("Log.append", "Log.read");
     }
 
     /** At the second look, one verdict needs seven pairs. */
     @Test
     void shouldRunEnoughBlocksForAResultWhenTheComparisonWasKilledEarly() throws IOException {
-        assertThat(new Continuation(BEGUN, SampleForks.pairs(2, 1), plan("Log.append")).fewestBlocks())
+        assertThat(new Continuation(BEGUN, SampleForks.pairs(2, 1), plan("Log.append"))
+                        .missingPairs("Log.append", List.of()))
                 .isEqualTo(5);
-        assertThat(new Continuation(BEGUN, SampleForks.pairs(9, 1), plan("Log.append")).fewestBlocks())
-                .isEqualTo(1);
+        assertThat(new Continuation(BEGUN, SampleForks.pairs(9, 1), plan("Log.append"))
+                        .missingPairs("Log.append", List.of()))
+                .isZero();
     }
 
     @Test
     void shouldNotRunABenchmarkWhenItsResultIsPreciseAndClear() throws IOException {
         final List<ForkRecord> forks = around(1, 0, 12);
 
-        assertThat(new Continuation(judged(forks), forks, plan("Log.append")).open())
+        assertThat(new Continuation(judged(forks), forks, plan("Log.append")).open(List.of()))
                 .isEmpty();
     }
 
@@ -70,7 +72,7 @@ class ContinuationTest {
         assertThat(Precision.suffices(
                         ForkPairs.of(forks, "A", "B").get(0), next.record().question()))
                 .isTrue();
-        assertThat(next.open()).hasSize(1);
+        assertThat(next.open(List.of())).hasSize(1);
         assertThat(next.isKnown("Log.append", around(1.045, 12, more - 1))).isFalse();
         assertThat(next.isKnown("Log.append", around(1.045, 12, more))).isTrue();
     }
@@ -83,6 +85,15 @@ class ContinuationTest {
         assertThatThrownBy(() -> new Continuation(BEGUN, forks, plan("Log.append")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("the fork ended with 137", "compare again without --resume");
+    }
+
+    @Test
+    void shouldEndAfterTheFewestPairsWhenASlowdownIsCertain() {
+        final Continuation first = new Continuation(BEGUN, plan("Log.append"));
+
+        assertThat(first.open(around(1.3, 0, 5))).hasSize(1);
+        assertThat(first.open(around(1.3, 0, 6))).isEmpty();
+        assertThat(first.open(around(1.055, 0, 6))).hasSize(1);
     }
 
     private static ComparisonRecord judged(final List<ForkRecord> forks) {

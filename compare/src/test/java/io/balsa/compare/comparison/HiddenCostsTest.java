@@ -90,7 +90,7 @@ class HiddenCostsTest {
         final List<ForkRecord> armB = arm("B", NONE, after);
         return List.of(
                 judge(armA, armB).get(0).outcome(),
-                AllocationChange.of("b", armA, armB, 0.95, remarks).outcome());
+                AllocationChange.of("b", armA, armB, 0.02, 0.95, remarks).outcome());
     }
 
     @Test
@@ -138,9 +138,9 @@ class HiddenCostsTest {
                 .containsOnly(Outcome.EQUIVALENT);
         fixtures = Fixtures.PER_ITERATION;
         assertThat(counts((block, i, done) -> done)).containsOnly(Outcome.REGRESSED);
-        assertThat(counts((block, i, done) -> 1000)).containsOnly(Outcome.EQUIVALENT);
+        assertThat(counts((block, i, done) -> 1000)).containsExactly(Outcome.EQUIVALENT, Outcome.INCONCLUSIVE);
         fixtures = Fixtures.PER_CALL;
-        assertThat(counts((block, i, done) -> done)).containsOnly(Outcome.EQUIVALENT);
+        assertThat(counts((block, i, done) -> done)).containsExactly(Outcome.EQUIVALENT, Outcome.INCONCLUSIVE);
         assertThat(remarks).hasSize(2).allMatch(remark -> remark.contains("allocates more, but"));
     }
 
@@ -154,8 +154,8 @@ class HiddenCostsTest {
         assertThat(judge(armA, armB))
                 .extracting(verdict -> verdict.key() + " " + verdict.outcome())
                 .containsExactlyInAnyOrder("b EQUIVALENT", "b read REGRESSED", "b write IMPROVED");
-        assertThat(AllocationChange.of("b", armA, armB, 0.95, remarks).outcome())
+        assertThat(AllocationChange.of("b", armA, armB, 0.02, 0.95, remarks).outcome())
                 .as("twice as many writes allocate twice as much")
-                .isEqualTo(Outcome.EQUIVALENT);
+                .isEqualTo(Outcome.INCONCLUSIVE);
     }
 }

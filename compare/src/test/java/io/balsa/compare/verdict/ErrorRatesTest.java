@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -126,6 +127,47 @@ class ErrorRatesTest {
 
         assertThat((double) early / runs).as("ended early").isBetween(0.1, 0.995);
         assertThat((double) wrong / runs).as("intervals without the truth").isLessThanOrEqualTo(0.075);
+    }
+
+    /** The hardest cases: identical code with a margin that hides no error, and a slowdown that equals the margin. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @ParameterizedTest
+    @CsvSource({
+        "1.0, 0.001, 0.0, REGRESSED",
+        "1.0, 0.001, 0.3, REGRESSED",
+        "1.05, 5, 0.0, EQUIVALENT",
+        "1.05, 5, 0.3, EQUIVALENT"
+    })
+    void shouldKeepTheErrorRateWhenEveryPairMayEndTheComparison(
+            final double slowdown, final double margin, final double slowForks, final Outcome wrong) {
+        final Question question = Question.ofPercent(margin);
+        final List<Outcome> early = new ArrayList<>();
+        final List<Outcome> full = new ArrayList<>();
+        for (int seed = 0; seed < 2_000; seed++) {
+            final ForkPairs all = first(pairs(seed, new Habits(0.02, 0.2, slowForks, 0.08, 0.1, 0.1), 1, slowdown), 24);
+            early.add(Judge.paired(untilCertain(all, question), question).outcome());
+            full.add(Judge.paired(all, question).outcome());
+        }
+        System.out.println("wrong with early end: " + share(early, wrong) + ", without: " + share(full, wrong));
+
+        assertThat(share(early, wrong)).isLessThanOrEqualTo(0.03).isLessThanOrEqualTo(share(full, wrong) + 0.002);
+    }
+
+    @Test
+    void shouldEndAfterSixPairsWhenTheSlowdownIsLarge() {
+        assertThat(LongStream.range(0, 100)
+                        .mapToObj(seed -> untilCertain(pairs(seed, SyntheticForks.CALM, 1, 1.3), Question.DEFAULT))
+                        .filter(pairs -> pairs.armA().size() == 6)
+                        .count())
+                .isGreaterThan(90);
+    }
+
+    private static ForkPairs untilCertain(final ForkPairs all, final Question question) {
+        return IntStream.range(6, all.armA().size())
+                .mapToObj(blocks -> first(all, blocks))
+                .filter(pairs -> Precision.provesSlower(pairs, question, 1) || Precision.suffices(pairs, question))
+                .findFirst()
+                .orElse(all);
     }
 
     private static ForkPairs first(final ForkPairs all, final int blocks) {

@@ -29,7 +29,7 @@ class JudgeTest {
         assertThat(verdict.metric()).isEqualTo(Metric.PROCESSOR_TIME);
         assertThat(verdict.morePairs()).isNull();
         assertThat(verdict.reasons().get(0))
-                .matches("processor time of B against A: \\+\\d+\\.\\d%, 9\\d% interval \\+.*% to \\+.*%, p .*, n 20");
+                .matches("processor time of B against A: \\+\\d+\\.\\d%, interval \\+.*% to \\+.*%, p .*, n 20");
         assertThat(verdict.reasons().get(1)).isEqualTo("margin: 5%");
     }
 

@@ -83,14 +83,14 @@ record Benchmark(
      * Estimates how many more seconds are needed to decide the unclear verdicts. Returns 0 if all verdicts are clear, or if no estimate is
      * possible.
      */
-    double missingSeconds() {
+    double missingSeconds(final double usualForkSeconds) {
         final int missingPairs = verdicts.stream()
                 .flatMap(verdict -> Optional.ofNullable(verdict.morePairs()).stream())
                 .mapToInt(Integer::intValue)
                 .max()
                 .orElse(0);
         final double secondsPerFork =
-                forks.stream().mapToDouble(ForkRecord::seconds).average().orElse(0);
+                forks.stream().mapToDouble(ForkRecord::seconds).average().orElse(usualForkSeconds);
         return missingPairs * 2 * secondsPerFork;
     }
 

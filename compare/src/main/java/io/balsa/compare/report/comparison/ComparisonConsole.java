@@ -38,6 +38,10 @@ public final class ComparisonConsole {
         }
         record.remarks()
                 .forEach(remark -> text.append("REMARK: ").append(remark).append('\n'));
+        text.append(arm(record.armB()))
+                .append(" against ")
+                .append(arm(record.armA()))
+                .append('\n');
         final Summary summary = Summary.of(comparison);
         text.append('\n').append(summary.standing()).append(": ");
         if (summary.standing() != Standing.CANNOT_TELL) { // For CANNOT_TELL, the answer adds nothing.
@@ -50,5 +54,9 @@ public final class ComparisonConsole {
         text.append('\n');
         summary.next().forEach(line -> text.append("  next: ").append(line).append('\n'));
         return text.toString();
+    }
+
+    private static String arm(final ComparisonRecord.ArmRecord arm) {
+        return arm.name() + ": " + arm.label() + " (" + arm.environment().commit7() + ")";
     }
 }

@@ -46,7 +46,11 @@ public final class ComparisonJUnit {
                     benchmark.forks().stream().mapToDouble(ForkRecord::seconds).sum();
             for (final Verdict verdict : benchmark.verdicts()) {
                 final boolean own = verdict.equals(benchmark.verdict());
-                cases.add(caseOf(verdict, own ? benchmark.allocation() : null, own ? seconds : 0));
+                cases.add(caseOf(
+                        verdict,
+                        own ? benchmark.allocation() : null,
+                        AllocationChange.fails(comparison.record().settings()),
+                        own ? seconds : 0));
             }
         }
         for (final String problem : comparison.record().problems()) {
@@ -56,12 +60,16 @@ public final class ComparisonJUnit {
     }
 
     private static Case caseOf(
-            final Verdict verdict, final @Nullable AllocationChange allocation, final double seconds) {
+            final Verdict verdict,
+            final @Nullable AllocationChange allocation,
+            final boolean allocationFails,
+            final double seconds) {
         final List<String> reasons = new ArrayList<>(verdict.reasons());
         Outcome outcome = verdict.outcome();
         if (allocation != null && allocation.outcome() != Outcome.EQUIVALENT) {
             final String reason = "allocation " + allocation.outcome() + ": " + Words.bytes(allocation);
-            final boolean decides = allocation.outcome() == Outcome.REGRESSED && outcome != Outcome.REGRESSED;
+            final boolean decides =
+                    allocationFails && allocation.outcome() == Outcome.REGRESSED && outcome != Outcome.REGRESSED;
             reasons.add(decides ? 0 : reasons.size(), reason);
             outcome = decides ? Outcome.REGRESSED : outcome;
         }

@@ -14,9 +14,9 @@ public final class ComparisonReport {
         final SavedComparison comparison = SavedComparison.read(directory.path());
         out.println();
         out.print(ComparisonConsole.render(comparison));
-        out.println("report: " + absolute(ComparisonPage.write(comparison)));
         out.println("for a pull request: " + absolute(ComparisonMarkdown.write(comparison)));
         out.println("for a build server: " + absolute(ComparisonJUnit.write(comparison)));
+        out.println("report: " + absolute(ComparisonPage.write(comparison)));
         return Standing.of(comparison.record());
     }
 

@@ -9,6 +9,7 @@ import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -93,22 +94,28 @@ final class ComparisonTables {
 
     /** Returns a table of the allocated bytes per operation. */
     Table allocations() {
+        final Map<String, String> settings = comparison.record().settings();
         final Table table = new Table(
                 "Allocation: median bytes per operation",
                 "<benchmark",
+                "change",
                 "<verdict",
                 armA,
                 armB,
-                "change",
+                "margin",
                 "collections " + armA,
                 "collections " + armB);
         for (final AllocationChange change : comparison.record().allocations()) {
             table.row(
                     change.key(),
+                    change.bytesA() < 1
+                            ? String.format(Locale.ROOT, "%+.1f B", change.bytesB() - change.bytesA())
+                            : Words.signed(Math.log(change.bytesB() / change.bytesA())),
                     change.outcome().toString(),
                     Format.digits(change.bytesA()),
                     Format.digits(change.bytesB()),
-                    (change.bytesB() >= change.bytesA() ? "+" : "") + Format.digits(change.bytesB() - change.bytesA()),
+                    Percent.unsigned(Math.log1p(AllocationChange.margin(settings)))
+                            + (AllocationChange.fails(settings) ? "" : ", only reported"),
                     collections(change.key(), true),
                     collections(change.key(), false));
         }

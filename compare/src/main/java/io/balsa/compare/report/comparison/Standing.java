@@ -35,7 +35,9 @@ public enum Standing {
     public static Standing of(final ComparisonRecord record) {
         final List<Outcome> outcomes = Stream.concat(
                         record.verdicts().stream().map(Verdict::outcome),
-                        record.allocations().stream().map(AllocationChange::outcome))
+                        record.allocations().stream()
+                                .map(AllocationChange::outcome)
+                                .filter(outcome -> outcome.isChange() && AllocationChange.fails(record.settings())))
                 .toList();
         if (outcomes.contains(Outcome.REGRESSED)) {
             return REGRESSED;

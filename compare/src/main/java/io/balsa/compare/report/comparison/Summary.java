@@ -1,5 +1,6 @@
 package io.balsa.compare.report.comparison;
 
+import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.report.Format;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +34,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         return new Summary(
                 standing,
                 answer(record, standing),
-                counts(record),
+                counts(record) + edits(record),
                 comparison.brief(worst(record, standing)),
                 next(comparison, standing));
     }
@@ -69,6 +71,13 @@ public record Summary(Standing standing, String answer, String counts, String wo
         return times
                 + (more > 0 ? "; " + more + (more == 1 ? " allocates" : " allocate") + " more" : "")
                 + (less > 0 ? "; " + less + (less == 1 ? " allocates" : " allocate") + " less" : "");
+    }
+
+    private static String edits(final ComparisonRecord record) {
+        return record.remarks().stream()
+                .filter(remark -> remark.startsWith(BenchmarkCode.EDITED))
+                .map(remark -> remark.replace(BenchmarkCode.EDITED, "; edited: "))
+                .collect(Collectors.joining());
     }
 
     private static String worst(final ComparisonRecord record, final Standing standing) {
@@ -121,8 +130,12 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 .filter(verdict -> verdict.morePairs() != null)
                 .count();
         if (more > 0) {
-            next.add((record.kind() == ComparisonRecord.Kind.BRANCHES ? "Continue with --resume" : "Run longer, with")
-                    + " --minutes "
+            final String resume = record.settings().containsKey(ComparisonRecord.BY_MAVEN)
+                    ? "-Dresume -Dminutes="
+                    : "--resume --minutes ";
+            next.add((record.kind() == ComparisonRecord.Kind.BRANCHES
+                            ? "Continue with " + resume
+                            : "Run longer, with --minutes ")
                     + Format.count(minutesToDecide(comparison))
                     + ": this would probably decide " + more + " of the inconclusive verdicts.");
         }
@@ -153,11 +166,12 @@ public record Summary(Standing standing, String answer, String counts, String wo
      */
     private static double minutesToDecide(final SavedComparison comparison) {
         final double missingSeconds = comparison.benchmarks().stream()
-                .mapToDouble(Benchmark::missingSeconds)
+                .mapToDouble(one ->
+                        one.missingSeconds(comparison.record().elapsedSeconds() / Math.max(1, comparison.forks())))
                 .sum();
         final boolean canGoOn = comparison.record().kind() == ComparisonRecord.Kind.BRANCHES;
         final double doneSeconds = canGoOn ? 0 : comparison.record().elapsedSeconds();
-        return Math.ceil((doneSeconds + missingSeconds) / SECONDS_PER_MINUTE);
+        return Math.max(1, Math.ceil((doneSeconds + missingSeconds) / SECONDS_PER_MINUTE));
     }
 
     private static Optional<Verdict> firstUnstable(final ComparisonRecord record) {

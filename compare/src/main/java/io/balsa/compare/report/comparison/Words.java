@@ -41,7 +41,7 @@ public final class Words {
 
     /** Returns the effect and its interval. */
     static String full(final Estimate estimate) {
-        return effect(estimate) + ", " + confidence(estimate.confidence()) + " " + interval(estimate);
+        return effect(estimate) + ", interval " + interval(estimate);
     }
 
     /** Formats a percentage for an axis label. */
@@ -95,7 +95,7 @@ public final class Words {
 
     /** Returns a coloured label for a change in the allocated bytes; empty if there is none. */
     static String label(final @Nullable AllocationChange change) {
-        if (change == null || change.outcome() == Outcome.EQUIVALENT) {
+        if (change == null || !change.outcome().isChange()) {
             return "";
         }
         return " <span class=\"outcome " + change.outcome() + "\">" + sign(change.outcome())

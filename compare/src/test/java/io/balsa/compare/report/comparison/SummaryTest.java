@@ -53,7 +53,7 @@ class SummaryTest {
         assertThat(summary.standing()).isEqualTo(Standing.REGRESSED);
         assertThat(summary.answer()).isEqualTo("Slower");
         assertThat(summary.counts()).isEqualTo("2 regressed, 1 unstable of 3");
-        assertThat(summary.worst()).isEqualTo("worst: One.b: +22.1%, 95% interval +20.9% to +23.4%");
+        assertThat(summary.worst()).isEqualTo("worst: One.b: +22.1%, interval +20.9% to +23.4%");
     }
 
     @Test

@@ -1,0 +1,170 @@
+package io.balsa.compare.build;
+
+import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.fork.ForkPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the code of benchmarks from the library that they measure, even within one jar.
+ *
+ * <p>The code of a benchmark consists of its annotated classes, their nested classes, and the helpers that they use. A helper is a class that
+ * is not packaged and lies beside an annotated class, or a class in a package such as {@code bench} or {@code jmh}.
+ */
+public final class BenchmarkCode {
+    /** The start of the remark that names edited benchmarks. */
+    public static final String EDITED =
+            "the code of these benchmarks differs between the two builds, which may affect their results: ";
+
+    private static final Pattern ANNOTATION =
+            Pattern.compile("Lorg/openjdk/jmh/annotations/(Benchmark|State|Setup|TearDown|Param);");
+    private static final Pattern GENERATED = Pattern.compile(".*_jmh(Test|Type\\w*)\\.class");
+    private static final Pattern HELPER = Pattern.compile("(.*/)?(bench|benchmarks?|jmh)/.*");
+
+    private BenchmarkCode() {}
+
+    /** Returns a remark that names the benchmarks whose class files differ between two arms; none if there are none. */
+    public static List<String> edits(final Arm armA, final Arm armB, final List<ForkPlan> plans) throws IOException {
+        if (armA.jar().equals(armB.jar())) {
+            return List.of();
+        }
+        final Set<String> edited = new TreeSet<>();
+        try (ClassFiles then = new ClassFiles(BenchmarkModule.of(armA.jar()));
+                ClassFiles now = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
+            for (final String benchmark :
+                    plans.stream().map(ForkPlan::benchmark).distinct().toList()) {
+                for (final String file : code(now, "." + benchmark)) {
+                    if (!GENERATED.matcher(file).matches()
+                            && then.homes.containsKey(file)
+                            && !Arrays.equals(then.read(file), now.read(file))) {
+                        edited.add(benchmark);
+                    }
+                }
+            }
+        }
+        return edited.isEmpty() ? List.of() : List.of(EDITED + String.join(", ", edited));
+    }
+
+    /**
+     * Returns arm A with the benchmarks of arm B. It also gets the files that it lacks, because the benchmarks may need them.
+     *
+     * @param scratch an existing folder for the files of the new arm
+     * @param remarks receives what the reader of the verdicts must know
+     */
+    public static Arm onOldLibrary(final Arm armA, final Arm armB, final Path scratch, final List<String> remarks)
+            throws IOException {
+        remarks.add("both builds ran the benchmarks of " + armB.label());
+        final List<BenchmarkModule> old = BenchmarkModule.of(armA.jar());
+        final List<BenchmarkModule> mixed = new ArrayList<>();
+        for (final BenchmarkModule module : BenchmarkModule.of(armB.jar())) {
+            if (module.hasBenchmarks()) {
+                final List<BenchmarkModule> library = old.stream()
+                        .filter(one -> one.values("name").equals(module.values("name")))
+                        .findFirst()
+                        .map(List::of)
+                        .orElse(old);
+                final List<Path> classPath =
+                        new ArrayList<>(List.of(Files.createTempFile(scratch, "benchmarks-", ".jar")));
+                extract(module, library, classPath.get(0), remarks);
+                library.forEach(one -> classPath.addAll(one.classPath()));
+                mixed.add(new BenchmarkModule(classPath, module.options()));
+            }
+        }
+        return new BuildStore(scratch)
+                .keepModules(".mixed", mixed, armA.label(), armA.commit(), armA.dirty())
+                .arm(armA.name(), armA.jvmArguments())
+                .as(armA.name(), armA.label(), armA.addedArguments())
+                .on(armA.javaHome());
+    }
+
+    private static void extract(
+            final BenchmarkModule module,
+            final List<BenchmarkModule> library,
+            final Path jar,
+            final List<String> remarks)
+            throws IOException {
+        jar.toFile().deleteOnExit();
+        try (ClassFiles then = new ClassFiles(library);
+                ClassFiles now = new ClassFiles(List.of(module));
+                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            final Set<String> code = code(now, "");
+            final Set<Path> folders =
+                    code.stream().map(now.homes::get).filter(Files::isDirectory).collect(Collectors.toSet());
+            for (final Map.Entry<String, Path> home : now.homes.entrySet()) {
+                final String file = home.getKey();
+                if (code.contains(file)
+                        || folders.contains(home.getValue())
+                        || file.startsWith("org/openjdk/jmh/")
+                        || (file.startsWith("META-INF/")
+                                ? file.matches(".*/(BenchmarkList|CompilerHints)")
+                                : !then.homes.containsKey(file))) {
+                    out.putNextEntry(new JarEntry(file));
+                    out.write(now.read(file));
+                }
+            }
+            final Set<String> lent = used(now, code);
+            lent.removeIf(then.homes::containsKey);
+            if (!lent.isEmpty()) {
+                remarks.add("the old build lacks these classes, so both builds ran the new ones: "
+                        + String.join(", ", lent));
+            }
+        }
+    }
+
+    /** Returns the class files of the benchmarks whose names have this end. The search starts at the classes that JMH has generated. */
+    private static Set<String> code(final ClassFiles files, final String end) throws IOException {
+        final Set<String> code = files.homes.keySet().stream()
+                .filter(file -> file.endsWith("_jmhTest.class"))
+                .filter(file -> ("." + file)
+                        .replaceAll("/(jmh_)?generated/|[/_]", ".")
+                        .endsWith(end.replace('_', '.') + ".jmhTest.class"))
+                .collect(Collectors.toCollection(TreeSet::new));
+        grow(files, code, file -> GENERATED.matcher(file).matches());
+        final Set<Path> folders =
+                code.stream().map(files.homes::get).filter(Files::isDirectory).collect(Collectors.toSet());
+        grow(files, code, file -> folders.contains(files.homes.get(file)));
+        final Set<String> withHelpers = new TreeSet<>(code);
+        grow(files, withHelpers, HELPER.asMatchPredicate());
+        // If nothing else is used, the supposed helpers are the library.
+        return used(files, withHelpers).isEmpty() ? code : withHelpers;
+    }
+
+    private static void grow(final ClassFiles files, final Set<String> code, final Predicate<String> isHelper)
+            throws IOException {
+        int size;
+        do {
+            size = code.size();
+            for (final String file : used(files, code)) {
+                if (isHelper.test(file)
+                        || code.contains(file.replaceFirst("\\$[^$]*$", ".class"))
+                        || files.texts(file).stream().anyMatch(ANNOTATION.asMatchPredicate())) {
+                    code.add(file);
+                }
+            }
+        } while (code.size() > size);
+    }
+
+    /** Returns the other classes that some code uses directly, apart from JMH and the JDK. */
+    private static Set<String> used(final ClassFiles files, final Set<String> code) throws IOException {
+        final Set<String> used = new TreeSet<>();
+        for (final String file : code) {
+            files.texts(file).forEach(text -> used.add(text + ".class"));
+        }
+        used.removeIf(
+                file -> !files.homes.containsKey(file) || code.contains(file) || file.startsWith("org/openjdk/jmh/"));
+        return used;
+    }
+}
