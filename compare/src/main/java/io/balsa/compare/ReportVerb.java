@@ -37,7 +37,10 @@ final class ReportVerb implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The result files.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "The result files, plain or gzip. A folder counts as one file.")
     private List<Path> files = new ArrayList<>();
 
     @Option(

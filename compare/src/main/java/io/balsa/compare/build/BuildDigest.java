@@ -52,6 +52,9 @@ public final class BuildDigest {
                 own.keySet()
                         .removeIf(name -> STAMP.matcher(name).matches()
                                 || (!hasVersions && name.startsWith("META-INF/versions/")));
+                if (BuildStore.isRelease(element)) {
+                    files.put(element.toString(), 0L);
+                }
                 // Only the first class of a name is loaded, but all resources may be read.
                 own.forEach((name, sum) -> files.putIfAbsent(name.endsWith(".class") ? name : name + sum, sum));
             }

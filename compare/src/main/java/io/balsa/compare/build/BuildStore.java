@@ -220,7 +220,7 @@ public final class BuildStore {
      * Returns whether a jar is a release that Maven has downloaded. Such a jar never changes, so it needs no copy. A jar that
      * {@code mvn install} wrote can change, even if it has a release version.
      */
-    private static boolean isRelease(final Path jar) throws IOException {
+    static boolean isRelease(final Path jar) throws IOException {
         // This file has the line "NAME>REPOSITORY=" for a downloaded jar, and "NAME>=" for a jar from mvn install.
         final Path origins = jar.resolveSibling("_remote.repositories");
         if (!Files.exists(origins) || jar.toString().contains("SNAPSHOT")) {

@@ -66,7 +66,8 @@ final class JmhCsv {
                 name.length > 1 ? name[1] : "",
                 Numbers.parse(required(row, "score")),
                 Numbers.parse(row.getOrDefault("error", "")),
-                unit));
+                unit,
+                Numbers.rounding(required(row, "score"))));
         return true;
     }
 

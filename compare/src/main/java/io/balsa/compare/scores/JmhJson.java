@@ -57,7 +57,8 @@ final class JmhJson {
                                     name,
                                     each.getValue().asDouble(Double.NaN),
                                     Double.NaN,
-                                    primary.path("scoreUnit").asText())));
+                                    primary.path("scoreUnit").asText(),
+                                    0)));
         }
         result.path("secondaryMetrics").properties().stream()
                 .map(each -> score(run, each.getKey(), each.getValue()))
@@ -73,6 +74,7 @@ final class JmhJson {
                 label,
                 value,
                 metric.path("scoreError").asDouble(high - value),
-                metric.path("scoreUnit").asText());
+                metric.path("scoreUnit").asText(),
+                0);
     }
 }

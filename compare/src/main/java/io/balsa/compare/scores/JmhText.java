@@ -110,7 +110,9 @@ final class JmhText {
                 name.length > 1 ? name[1] : "",
                 value,
                 Numbers.parse(Objects.toString(result.group(4), "")),
-                result.group(5)));
+                result.group(5),
+                // JMH rounds the logarithm to get a power of ten.
+                result.group(2) == null ? (Math.sqrt(10) - 1) * value : Numbers.rounding(result.group(2))));
     }
 
     /** Reads a value too small for the table, which JMH prints as 0 or as a power of ten with a raised exponent. */

@@ -19,6 +19,13 @@ final class Numbers {
         return text.isBlank() ? Double.NaN : Double.parseDouble(text.replace(',', '.'));
     }
 
+    /** Returns half a unit of a printed score's last digit. JMH prints at least three decimals; a spreadsheet may have dropped their zeros. */
+    static double rounding(final String text) {
+        return Double.isFinite(parse(text))
+                ? Math.pow(10, -Math.max(3, new BigDecimal(text.strip().replace(',', '.')).scale())) / 2
+                : 0;
+    }
+
     /** Formats a number with at least four significant digits, and without an exponent. */
     static String text(final double value) {
         if (!Double.isFinite(value)) {

@@ -3,6 +3,7 @@ package io.balsa.compare.scores;
 import com.fasterxml.jackson.core.JacksonException;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** The content of a result file. Its format and encoding are recognised by content. */
@@ -32,13 +36,16 @@ public final class ResultFile {
     }
 
     /**
-     * Reads a file. Damaged lines are skipped with a warning, because a killed program leaves half a line.
+     * Reads a file, or all files below a folder. Damaged lines are skipped with a warning, because a killed program leaves half a line.
      *
      * @param unit unit of the values in a file of HdrHistogram; {@code null} for the usual one
      * @throws IOException if the file contains no results
      */
     public static ResultFile read(final Path path, final @Nullable String unit) throws IOException {
-        if (!Files.exists(path) || Files.isDirectory(path)) {
+        if (Files.isDirectory(path)) {
+            return readFolder(path, unit);
+        }
+        if (!Files.exists(path)) {
             throw new IOException("no such file: " + path);
         }
         final ResultFile file = new ResultFile(path);
@@ -49,6 +56,8 @@ public final class ResultFile {
             } else if (head.indexOf(0) < 0) {
                 file.readLines(text, unit);
             }
+        } catch (final ZipException | EOFException e) {
+            throw new IOException("damaged gzip file: file=" + path + ", problem=" + e, e);
         } catch (final JacksonException e) {
             throw new IOException("not JSON: file=" + path + ", problem=" + e.getOriginalMessage(), e);
         }
@@ -62,6 +71,34 @@ public final class ResultFile {
         return file;
     }
 
+    private static ResultFile readFolder(final Path folder, final @Nullable String unit) throws IOException {
+        final ResultFile all = new ResultFile(folder);
+        final List<String> skipped = new ArrayList<>();
+        // The dot makes the walk enter a folder that is a link.
+        try (Stream<Path> walk = Files.walk(folder.resolve("."))) {
+            for (final Path path : walk.filter(Files::isRegularFile).sorted().toList()) {
+                final String name = folder.relativize(path).toString();
+                try {
+                    final ResultFile file = read(folder.resolve(name), unit);
+                    all.scores.addAll(file.scores);
+                    all.notes.addAll(file.notes);
+                    file.distributions.forEach(one -> all.distributions.add(new Distribution(
+                            (name.replaceFirst("\\.gz$", "") + " " + one.tag()).strip(), one.count(), one.msAt())));
+                } catch (final IOException e) {
+                    skipped.add(name);
+                }
+            }
+        }
+        if (all.scores.isEmpty() && all.distributions.isEmpty()) {
+            throw new IOException("no results in this folder: folder=" + folder + ", files=" + skipped.size());
+        }
+        if (!skipped.isEmpty()) {
+            all.notes.add("Files without readable results were skipped: folder=" + folder + ", files=" + skipped.size()
+                    + ", first=" + skipped.get(0));
+        }
+        return all;
+    }
+
     /** Returns whether a file contains text, unlike a jar. */
     public static boolean isText(final Path path) throws IOException {
         try (BufferedReader text = open(path)) {
@@ -71,7 +108,19 @@ public final class ResultFile {
 
     /** Opens a file or a pipe. Some shells and editors write UTF-16 or a byte order mark. */
     private static BufferedReader open(final Path path) throws IOException {
-        final InputStream bytes = new BufferedInputStream(new FileInputStream(path.toFile()));
+        final InputStream file = new BufferedInputStream(new FileInputStream(path.toFile()));
+        try {
+            file.mark(2);
+            final boolean isGzip = (file.read() | (file.read() << Byte.SIZE)) == GZIPInputStream.GZIP_MAGIC;
+            file.reset();
+            return decode(isGzip ? new BufferedInputStream(new GZIPInputStream(file)) : file);
+        } catch (final IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private static BufferedReader decode(final InputStream bytes) throws IOException {
         bytes.mark(2);
         final int first = bytes.read();
         final int second = bytes.read();

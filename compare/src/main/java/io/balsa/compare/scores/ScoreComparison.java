@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScoreComparison {
     private static final int NAMED_ROWS = 5;
+    /** If rounding may have changed a score by this share, its change is approximate. */
+    private static final double ROUGH = 0.002;
+    /** If rounding may have changed a score by this share, it has no change and is in no mean. */
+    private static final double USELESS = 0.05;
 
     final List<ResultFile> files;
     final List<String> labels;
@@ -41,8 +45,9 @@ public final class ScoreComparison {
         final List<ResultFile> files = given.stream()
                 .sorted(Comparator.comparing(file -> file.scores.isEmpty()))
                 .toList();
-        final List<String> names =
-                files.stream().map(file -> file.path.getFileName().toString()).toList();
+        final List<String> names = files.stream()
+                .map(file -> String.valueOf(file.path.getFileName()))
+                .toList();
         return new ScoreComparison(
                 files,
                 Set.copyOf(names).size() == names.size()
@@ -80,7 +85,7 @@ public final class ScoreComparison {
     }
 
     List<Table> summaries() {
-        return filled(means(), latencies());
+        return filled(means(), latencyChanges(), latencies());
     }
 
     private static List<Table> filled(final Table... tables) {
@@ -93,10 +98,14 @@ public final class ScoreComparison {
     }
 
     private Table scores(final String title, final boolean primary) {
-        final List<String> columns = new ArrayList<>(List.of("<benchmark", labels.get(0)));
-        for (int file = 1; file < scored(); file++) {
-            columns.addAll(List.of(labels.get(file), "change", "<JMH's intervals"));
-        }
+        final List<String> columns = new ArrayList<>(List.of("<benchmark"));
+        // The changes come first, so that a narrow screen shows them.
+        labels.stream()
+                .limit(scored())
+                .skip(1)
+                .forEach(label -> columns.add(scored() == 2 ? "change" : "change in " + label));
+        columns.add(labels.get(0));
+        labels.stream().limit(scored()).skip(1).forEach(label -> columns.addAll(List.of(label, "<JMH's intervals")));
         final Table table = new Table(title, columns.toArray(String[]::new));
         rows.stream().filter(row -> row.isPrimary() == primary).forEach(row -> {
             final Score then = row.scores().get(0);
@@ -104,10 +113,8 @@ public final class ScoreComparison {
             for (int file = 1; file < scored(); file++) {
                 final Score now = row.scores().get(file);
                 cells.add(text(now));
-                cells.addAll(
-                        then == null || now == null
-                                ? List.of("", "")
-                                : List.of(change(then.value(), now.value()), word(then, now)));
+                cells.add(then == null || now == null ? "" : word(then, now));
+                cells.add(file, then == null || now == null ? "" : change(then, now));
             }
             table.row(cells.toArray(String[]::new));
         });
@@ -119,20 +126,23 @@ public final class ScoreComparison {
         final Table table = new Table(
                 "Geometric mean" + (scored() > 1 ? " of the scores that all files have" : ""),
                 "<file",
+                scored() > 1 ? "change" : "",
                 "<mode",
                 "scores",
-                "mean",
-                scored() > 1 ? "change" : "");
+                "mean");
         final Map<String, List<ScoreRow>> groups = rows.stream()
                 .filter(row -> row.isPrimary()
                         && row.scores().values().stream()
-                                        .filter(score -> score.value() > 0)
+                                        .filter(score -> score.value() > 0 && !score.isRoundedBy(USELESS))
                                         .count()
                                 == scored())
                 .collect(Collectors.groupingBy(
                         row -> row.key().mode() + row.key().baseUnit(), TreeMap::new, Collectors.toList()));
         for (final List<ScoreRow> group : groups.values()) {
             final Score first = group.get(0).first();
+            final boolean isRough = group.stream()
+                    .flatMap(row -> row.scores().values().stream())
+                    .anyMatch(score -> score.isRoundedBy(ROUGH));
             final double[] logs = new double[scored()];
             group.forEach(row -> row.scores()
                     .forEach((file, score) ->
@@ -140,10 +150,12 @@ public final class ScoreComparison {
             for (int file = 0; file < logs.length; file++) {
                 table.row(
                         labels.get(file),
+                        file == 0
+                                ? ""
+                                : change(1, Math.exp((first.isTime() ? 1 : -1) * (logs[file] - logs[0])), isRough),
                         first.run().mode() + (first.isTime() ? ", less" : ", more") + " is better",
                         Format.count(group.size()),
-                        Numbers.text(Math.exp(logs[file])) + " " + first.unit(),
-                        file == 0 ? "" : change(Math.exp(logs[0]), Math.exp(logs[file])));
+                        Numbers.text(Math.exp(logs[file])) + " " + first.unit());
             }
         }
         return table;
@@ -159,6 +171,28 @@ public final class ScoreComparison {
                                         .map(one.msAt())
                                         .mapToObj(Numbers::text))
                         .toArray(String[]::new));
+            }
+        }
+        return table;
+    }
+
+    /** Compares each distribution with the first one that has the same tag. */
+    private Table latencyChanges() {
+        final Table table = new Table("Change of latency; plus means slower", "<file", "p50", "p99", "p99.9", "max");
+        final Map<String, Distribution> first = new TreeMap<>();
+        for (int file = 0; file < files.size(); file++) {
+            for (final Distribution now : files.get(file).distributions) {
+                final Distribution then = first.putIfAbsent(now.tag(), now);
+                if (then != null) {
+                    table.row(Stream.concat(
+                                    Stream.of((labels.get(file) + " " + now.tag()).strip()),
+                                    DoubleStream.of(50, 99, 99.9, 100)
+                                            .mapToObj(at -> change(
+                                                    then.msAt().applyAsDouble(at),
+                                                    now.msAt().applyAsDouble(at),
+                                                    false)))
+                            .toArray(String[]::new));
+                }
             }
         }
         return table;
@@ -188,6 +222,12 @@ public final class ScoreComparison {
             notes.add("Some scores come from a single JVM. The same code can differ by 10% from one JVM to the next.");
         }
         if (scored() > 1) {
+            name(
+                    notes,
+                    "Rounded too much for a comparison (use -rf json, or another time unit): ",
+                    row -> row.scores().values().stream().anyMatch(score -> score.isRoundedBy(USELESS)));
+            notes.add(
+                    "Plus means slower: a rate is compared as its time per operation. For other units, plus means more.");
             notes.add(
                     "This is not a verdict. The files were measured one after the other. A change in the machine's speed between the two runs can outweigh a change in the code.");
             notes.add("For a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar");
@@ -213,17 +253,31 @@ public final class ScoreComparison {
             return "-";
         }
         final double share = Math.abs(score.error() / score.value());
-        return Numbers.text(score.value()) + " " + score.unit()
+        return (score.isRoundedBy(USELESS) ? "about " : "") + Numbers.text(score.value()) + " " + score.unit()
                 + (Double.isFinite(share) ? String.format(Locale.ROOT, " +-%.1f%%", 100 * share) : "");
     }
 
-    private static String change(final double then, final double now) {
+    /** Returns the change of a score. A rate is compared as its time per operation, so that plus always means slower. */
+    private static String change(final Score then, final Score now) {
+        if (then.isRoundedBy(USELESS) || now.isRoundedBy(USELESS)) {
+            return "rounded";
+        }
+        final boolean isRough = then.isRoundedBy(ROUGH) || now.isRoundedBy(ROUGH);
+        return now.isTime()
+                ? change(then.value(), now.value(), isRough)
+                : change(now.value(), then.value(), isRough).replace("from", "to");
+    }
+
+    private static String change(final double then, final double now, final boolean isRough) {
         final double share = then == now ? 0 : (now - then) / Math.abs(then);
-        return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f%%", 100 * share) : then == 0 ? "from 0" : "";
+        return Double.isFinite(share)
+                ? String.format(Locale.ROOT, isRough ? "about %+.0f%%" : "%+.1f%%", 100 * share)
+                : then == 0 ? "from 0" : "";
     }
 
     private static String word(final Score then, final Score now) {
-        final double gap = Math.abs(now.value() - then.value()) - now.error() - then.error();
+        final double gap =
+                Math.abs(now.value() - then.value()) - now.error() - then.error() - now.rounding() - then.rounding();
         if (!(gap > 0)) {
             return Double.isNaN(gap) ? "unknown" : "overlap";
         }

@@ -6,12 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two files of scores are shown side by side, without a verdict. */
 class ScoreComparisonTest {
@@ -90,5 +96,34 @@ class ScoreComparisonTest {
                 .hasMessageContaining("-rf json");
         assertThatThrownBy(() -> ScoreComparison.read(then, folder.resolve("gone.json")))
                 .hasMessageContaining("no such file");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "≈ 10⁻⁴, ≈ 10⁻³, ms/op, rounded",
+        "0.001, 0.002, ms/op, rounded",
+        "0.050, 0.060, ms/op, about +20%",
+        "8.000, 4.000, ops/s, +100.0%"
+    })
+    void shouldCompareFoldersOfGzipFilesAsExactlyAsTheyArePrinted(
+            final String then, final String now, final String unit, final String change) throws IOException {
+        for (final Map.Entry<String, String> side : Map.of("a", then, "b", now).entrySet()) {
+            final Path module =
+                    Files.createDirectories(folder.resolve(side.getKey()).resolve("core"));
+            Files.writeString(module.resolve("notes"), "text");
+            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(module.resolve("scores")))) {
+                out.write(("Benchmark  Mode  Cnt  Score  Error  Units\nHash.of  avgt  5  " + side.getValue() + "  "
+                                + unit)
+                        .getBytes(UTF_8));
+            }
+        }
+
+        final String text =
+                ScoreComparison.read(folder.resolve("a"), folder.resolve("b")).render();
+
+        assertThat(text)
+                .containsPattern("Hash.of avgt +" + Pattern.quote(change))
+                .contains("first=core/notes");
+        assertThat(text.replace(change, "")).as("another change in the mean").doesNotContain("%");
     }
 }
