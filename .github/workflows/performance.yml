@@ -101,7 +101,7 @@ jobs:
         if: ${{ !github.event.forced && !github.event.created }}
         run: |
           last=$(.github/history last)
-          scripts/bench ab "${last:-${{ github.event.before }}}" || [ $? -eq 2 ]
+          scripts/bench compare "${last:-${{ github.event.before }}}" || [ $? -eq 2 ]
       - name: Measure
         if: ${{ !cancelled() }}
         run: scripts/bench

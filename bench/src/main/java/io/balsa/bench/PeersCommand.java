@@ -305,9 +305,9 @@ final class PeersCommand implements Callable<Integer> {
         run.unreachedLoads().forEach(System.out::println);
         run.withoutFigures()
                 .forEach(system -> System.out.println("not measured: " + system.system() + ": " + system.reason()));
-        System.out.println(
-                "report: " + PeersPage.write(directory).toAbsolutePath().normalize());
+        final Path page = PeersPage.write(directory);
         System.out.println("for a README: " + directory.table().toAbsolutePath().normalize());
+        System.out.println("report: " + page.toAbsolutePath().normalize());
         final boolean isComparison = run.plan().systems().size() > 1;
         final int measured = run.plan().systems().size() - run.withoutFigures().size();
         return measured >= (isComparison ? 2 : 1) ? 0 : Main.EXIT_INVALID;

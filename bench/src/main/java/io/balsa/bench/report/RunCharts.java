@@ -3,6 +3,7 @@ package io.balsa.bench.report;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LoadRecord;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.stats.HistogramLog;
@@ -81,7 +82,7 @@ final class RunCharts {
         final List<Chart.Series> series = new ArrayList<>();
         addLayer(series, "response", "--s0", load, load.name());
         addLayer(series, "service", "--s1", load, LoadRecord.serviceTag(load.name()));
-        addLayer(series, "hiccup", "--s5", load, LoadRecord.hiccupTag(load.name()));
+        addLayer(series, "hiccup", "--s2", load, LoadRecord.hiccupTag(load.name()));
         return new Chart(
                 "layers", "layers", label(load), PercentileCurve.x(), series, limitMs(load.probe()), List.of());
     }
@@ -120,9 +121,9 @@ final class RunCharts {
             series.add(ofNumbers("p99.9", loads, numbers -> numbers.response().p999Ns()));
         }
         final List<Chart.Mark> marks = loads.stream()
-                .filter(load -> load.numbers() == null || label(load).endsWith(Validity.MARK))
+                .filter(load -> load.numbers() == null || label(load).endsWith(Remarks.MARK))
                 .map(load ->
-                        new Chart.Mark(load.ratePerSecond(), load.numbers() == null ? "failed" : Validity.MARK.strip()))
+                        new Chart.Mark(load.ratePerSecond(), load.numbers() == null ? "failed" : Remarks.MARK.strip()))
                 .toList();
         return new Chart("open", "rates", "Open loop: latency by rate", x, series, limitMs(), marks);
     }

@@ -307,10 +307,10 @@ final class RunTables {
         final Table table = new Table(
                 "Benchmarks in one process (JMH)",
                 "<benchmark",
-                "<parameters",
                 "score",
                 "error",
                 "<unit",
+                "<parameters",
                 "alloc B/op",
                 "CPU ns/op",
                 "waits for CPU",
@@ -322,10 +322,10 @@ final class RunTables {
             final Double error = micro.scoreError();
             table.row(
                     Validity.label(micro),
-                    parameters(micro.parameters()),
                     Format.digits(micro.score()),
                     digits(error),
                     micro.unit(),
+                    parameters(micro.parameters()),
                     Format.digits(micro.allocatedBytesPerOp()),
                     digits(micro.cpuNsPerOp()),
                     share(micro.cpuPressure()),

@@ -9,6 +9,7 @@ import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.KneeRecord;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
@@ -186,7 +187,7 @@ final class RunTiles {
     }
 
     private static String html(final Tile tile) {
-        return "<div class=\"tile" + (tile.name().contains(Validity.MARK) ? " doubted" : "") + "\"><span>"
+        return "<div class=\"tile" + (tile.name().contains(Remarks.MARK) ? " doubted" : "") + "\"><span>"
                 + HtmlTables.escape(tile.name()) + "</span><b>" + HtmlTables.escape(tile.value()) + "</b><i>"
                 + HtmlTables.escape(tile.remark()) + "</i></div>\n";
     }

@@ -1,6 +1,7 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.result.LoadRecord;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.compare.report.Format;
@@ -35,7 +36,7 @@ public final class ShortAnswer {
         end.add(validity.standing()
                 + (validity.isGood()
                         ? ": " + validity.sentence()
-                        : validity.isComplete() ? ": figures with" + Validity.MARK + " are less reliable" : ":"));
+                        : validity.isComplete() ? ": figures with" + Remarks.MARK + " are less reliable" : ":"));
         end.addAll(fit(
                 validity.reasons().stream()
                         .flatMap(reason -> wrap("  - ", reason).stream())

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * @param cold why the code may not have been warm
  */
 record Validity(List<String> defects, List<String> remarks, List<String> cold) {
-    /** Follows the name of each figure that a remark doubts. */
-    static final String MARK = " (?)";
 
     static Validity of(final RunRecord run) {
         return new Validity(
@@ -42,11 +40,11 @@ record Validity(List<String> defects, List<String> remarks, List<String> cold) {
                 .map(LoadRecord::numbers)
                 .anyMatch(numbers -> numbers != null
                         && (!Remarks.isQuiet(numbers) || ofWarmup(run).isPresent()));
-        return isDoubted ? load + MARK : load;
+        return isDoubted ? load + Remarks.MARK : load;
     }
 
     static String label(final MicroRecord benchmark) {
-        return benchmark.name() + (Remarks.isQuiet(benchmark) ? "" : MARK);
+        return benchmark.name() + (Remarks.isQuiet(benchmark) ? "" : Remarks.MARK);
     }
 
     boolean isComplete() {
@@ -71,7 +69,8 @@ record Validity(List<String> defects, List<String> remarks, List<String> cold) {
 
     /** Explains the verdict. */
     String sentence() {
-        final String marked = remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + MARK + " are less reliable.";
+        final String marked =
+                remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + Remarks.MARK + " are less reliable.";
         return switch (defects.size()) {
             case 0 ->
                 "Everything in the profile was measured" + (isGood() ? ", and the machine was quiet." : "." + marked);

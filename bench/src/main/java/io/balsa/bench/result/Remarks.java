@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Finds results that were distorted by a busy machine or by the compiler. They are shown with a remark, and not added to the history.
  */
 public final class Remarks {
+    /** Follows each figure that a remark doubts, or its name. */
+    public static final String MARK = " (?)";
+
     /**
      * Largest acceptable share of processor time that the hypervisor or a CPU quota withholds from this machine. Above this share, the
      * highest latencies mainly show waits for a processor.

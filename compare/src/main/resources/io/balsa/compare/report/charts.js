@@ -211,6 +211,20 @@
     };
   }
 
+  // Leaves out each label of the x axis that would touch the one before it.
+  const spaced = labels => (plot, splits) => {
+    let free = -Infinity;
+    return labels(plot, splits).map((label, i) => {
+      const middle = plot.valToPos(splits[i], "x");
+      const half = 3.6 * String(label ?? "").length + 2;
+      if (!label || middle - half < free) {
+        return "";
+      }
+      free = middle + half;
+      return label;
+    });
+  };
+
   // Charts of loads over time have the same scale, so that they can be compared visually.
   function valueRange(chart) {
     let low = Infinity;
@@ -298,6 +312,7 @@
       options.axes[0].splits = () => chart.x;
       options.axes[0].filter = (plot, splits) => splits;
     }
+    options.axes[0].values = spaced(options.axes[0].values);
     return new uPlot(options, [chart.x, ...chart.series.map(series => series.y)], target);
   }
 

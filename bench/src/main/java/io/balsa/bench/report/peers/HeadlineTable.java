@@ -58,7 +58,8 @@ public final class HeadlineTable {
                         : " on " + (starts == 1 ? "one start" : starts + " starts") + " of each system")
                 + (figures.peers().isEmpty() || run.plan().hasRaftGroups()
                         ? "."
-                        : "; the brackets show how many times better Balsa was, from its worst round to its best.");
+                        : "; the brackets show how many times better Balsa was, from its worst round to its best.")
+                + figures.doubt();
     }
 
     /** Returns the table as Markdown, with its caption, the machine and the commit. */
@@ -121,7 +122,9 @@ public final class HeadlineTable {
             cells.add(
                     median.isEmpty()
                             ? NONE
-                            : measure.text(median.getAsDouble()) + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
+                            : measure.text(median.getAsDouble())
+                                    + figures.mark(system, load)
+                                    + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
         }
         return cells.toArray(new String[0]);
     }

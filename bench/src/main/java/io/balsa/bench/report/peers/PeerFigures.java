@@ -5,6 +5,8 @@ import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.history.Parts;
 import java.util.LinkedHashMap;
@@ -67,6 +69,19 @@ final class PeerFigures {
                 .filter(trial -> trial.system().equals(system))
                 .flatMap(trial -> find(trial, load).stream())
                 .toList();
+    }
+
+    /** Returns the mark of a doubted figure if the compiler was still working in any round; otherwise nothing. */
+    String mark(final String system, final PeerLoad load) {
+        return of(system, load).stream().allMatch(round -> Warmup.isWarm(round.compilerShare())) ? "" : Remarks.MARK;
+    }
+
+    /** Returns the sentence that explains the mark, after a space; empty if no figure has it. */
+    String doubt() {
+        return titles.keySet().stream().allMatch(system -> loads().stream()
+                        .allMatch(load -> mark(system, load).isEmpty()))
+                ? ""
+                : " Figures with" + Remarks.MARK + " had not settled: the compiler was still working in a round.";
     }
 
     /** Returns the median over the rounds; empty if the load failed in all of them. */

@@ -34,7 +34,7 @@ final class PeersBanner {
         }
         missing.forEach(system -> details.add("not measured: " + system.system() + ": " + system.reason()));
         return html(
-                sentence(counts),
+                sentence(counts) + figures.doubt(),
                 details,
                 !counts.containsKey(Advantage.Side.BALSA) || counts.containsKey(Advantage.Side.PEER));
     }

@@ -1,6 +1,7 @@
 package io.balsa.bench.report.peers;
 
 import io.balsa.bench.peers.trial.PeerLoad;
+import io.balsa.bench.result.Remarks;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
 import io.balsa.compare.report.comparison.Scale;
@@ -48,7 +49,7 @@ final class RatioLanes {
                         .append(HtmlTables.escape(measure.words() + ", " + HeadlineTable.words(figures.plan(), load)))
                         .append("</h3>\n");
                 for (final String peer : figures.peers()) {
-                    appendLane(html, peer, figures.advantage(peer, load, measure));
+                    appendLane(html, peer, load, figures.advantage(peer, load, measure));
                 }
             }
         }
@@ -68,12 +69,16 @@ final class RatioLanes {
         return "<div class=\"lane axis\"><span></span>" + svg + "<span></span></div>\n";
     }
 
-    private void appendLane(final StringBuilder html, final String peer, final Advantage advantage) {
+    private void appendLane(
+            final StringBuilder html, final String peer, final PeerLoad load, final Advantage advantage) {
         final String title = String.valueOf(figures.titles().get(peer));
         html.append("<div class=\"lane ")
                 .append(advantage.side())
                 .append("\"><span class=\"name\">")
-                .append(HtmlTables.escape(title))
+                .append(HtmlTables.escape(title
+                        + (figures.mark(peer, load).isEmpty()
+                                ? figures.mark(figures.plan().balsa(), load)
+                                : Remarks.MARK)))
                 .append("</span>")
                 .append(lane(title, color(peer), advantage))
                 .append("<span class=\"words\">")

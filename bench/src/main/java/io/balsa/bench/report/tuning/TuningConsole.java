@@ -24,7 +24,7 @@ public final class TuningConsole {
     /** Returns the result of the search in one line. */
     static String standing(final TuningRecord tuning) {
         return tuning.promoted()
-                ? "better: " + tuning.winner() + "; the new profile is written to " + tuning.written()
+                ? "better: candidate " + tuning.winner() + "; the new profile is written to " + tuning.written()
                         + "; to try it, measure with --profile " + tuning.name()
                 : "profile " + tuning.from() + " remains the best: no other settings were clearly better;"
                         + " a longer search finds smaller differences";
