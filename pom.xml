@@ -34,14 +34,8 @@
     <module>core</module>
     <module>compare</module>
     <module>bench</module>
-    <module>etcd</module>
-    <module>simulator</module>
-    <module>testkit</module>
-    <module>rocksdb</module>
-    <module>examples</module>
-    <module>codecs</module>
-    <module>micrometer</module>
-    <module>dist</module>
+    <!-- The other modules, which `mvn -Pbench verify` leaves out. -->
+    <module>.mvn/others</module>
   </modules>
 
   <properties>
@@ -698,6 +692,36 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+      <!-- Even a skipped step loads its plugin, and prints three lines for each module. -->
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution><id>default-testResources</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution><id>default-test</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution><id>quiet-tests</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Adapters of other systems, for `scripts/bench peers`: what they depend on is downloaded only where it is asked for. -->
     <profile>
@@ -816,6 +840,7 @@
                 <artifact>balsa-bench</artifact>
                 <artifact>balsa-dist</artifact>
                 <artifact>balsa-examples</artifact>
+                <artifact>balsa-others</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

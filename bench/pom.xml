@@ -16,13 +16,8 @@
   <properties>
     <!-- Built on the machine that it measures, and never published. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- What `mvn -Pbench verify` measures: a name under profiles/. -->
-    <profile>quick</profile>
-    <!-- The name of a baseline to save, or to compare with. -->
-    <save/>
-    <baseline/>
-    <!-- What the suite does, as scripts/bench takes it: `mvn -Pbench verify -Dverb=elections`. -->
-    <verb>run --profile ${profile} "--save=${save}" "--baseline=${baseline}"</verb>
+    <!-- Any command of scripts/bench: `mvn -Pbench verify -Dverb=elections`. MavenRun lists the other properties. -->
+    <verb/>
   </properties>
 
   <dependencies>
@@ -183,27 +178,6 @@
     <!-- `mvn -Pbench verify` packages, then measures (no tests, no checks); `-Dprofile=NAME` chooses what. -->
     <profile>
       <id>bench</id>
-      <!-- Maven builds these modules before this one, and not while it measures. -->
-      <dependencies>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-etcd</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-examples</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.balsa</groupId>
-          <artifactId>balsa-micrometer</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -214,12 +188,11 @@
                 <id>bench</id>
                 <phase>verify</phase>
                 <goals>
-                  <goal>exec</goal>
+                  <goal>java</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                  <commandlineArgs>${jvm.flags} "-Dbalsa.home=${maven.multiModuleProjectDirectory}" -cp "${project.build.directory}/benchmarks.jar" io.balsa.bench.Main ${verb}</commandlineArgs>
+                  <mainClass>io.balsa.bench.MavenRun</mainClass>
+                  <commandlineArgs>"${maven.multiModuleProjectDirectory}" "${project.build.directory}/benchmarks.jar" "${jvm.flags}" ${verb}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

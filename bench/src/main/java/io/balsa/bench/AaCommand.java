@@ -1,12 +1,9 @@
 package io.balsa.bench;
 
-import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.compare.LoadArm;
-import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.jmh.Handicap;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
@@ -100,10 +97,9 @@ final class AaCommand implements Callable<Integer> {
             System.out.println("curve: " + curve.toAbsolutePath().normalize());
             return 0;
         }
-        final Path comparisons = options.comparisons(home);
-        Files.createDirectories(comparisons);
-        final Suite suite = Suite.find(home, comparisons);
-        final SideBySide sides = new SideBySide(suite, ComparisonPlans.of(settings), comparisons);
+        final Comparisons comparisons = options.open(home, options.profile(home), false);
+        final Suite suite = comparisons.suite();
+        final SideBySide sides = comparisons.sides();
         final Arm own = suite.here("A");
         final RecordedArms arms = new RecordedArms(own, List.of(Handicap.flag(HANDICAP)));
         final String words = "aa-" + own.commit7();
@@ -129,11 +125,11 @@ final class AaCommand implements Callable<Integer> {
         if (record) {
             options.defaultMinutes(60);
         }
-        final Profile profile = load.checked(options.profile(home));
-        final Path comparisons = Files.createDirectories(options.comparisons(home));
-        final Suite suite = Suite.find(home, comparisons);
-        final LoadArm one = LoadArm.of(suite.here(Replay.ARM_A), profile, "", suite.jar());
-        final SideBySide.Found found = new LoadComparison(profile, suite.environment(), comparisons, comparisons)
+        final Comparisons comparisons = options.open(home, load.checked(options.profile(home)), false);
+        final Suite suite = comparisons.suite();
+        final LoadArm one = comparisons.cluster(suite.here(Replay.ARM_A));
+        final SideBySide.Found found = comparisons
+                .ofClusters()
                 .compare(
                         ComparisonRecord.Kind.SELF,
                         "aa-" + one.build().commit7(),

@@ -1,8 +1,6 @@
 package io.balsa.bench;
 
-import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.BaselineBuilds;
-import io.balsa.bench.compare.BenchmarkEdits;
 import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.load.Workloads;
@@ -50,7 +48,7 @@ final class BaselineRun {
     /**
      * Creates the baseline step of a run from the command's options.
      *
-     * @param save name of the baseline to save; null or blank for none (Maven passes a blank for a missing option)
+     * @param save name of the baseline to save; null or blank for none
      * @param baseline name of the baseline to compare with; blank or null for none
      * @param resumes whether to continue the latest comparison of the same two builds
      */
@@ -111,18 +109,22 @@ final class BaselineRun {
             return new ServiceBaseline(home, profile, dataPlace).prepare(save, baseline, resumes);
         }
         final Suite suite = Suite.find(home, dataPlace);
-        final BaselineBuilds builds = new BaselineBuilds(home, new ArmBuilder(suite, System.out::println));
+        final Comparisons comparisons = new Comparisons(
+                suite,
+                new Profile(profile.name(), settings, profile.nodes()),
+                suite.results().resolve("comparisons"),
+                resumes);
         if (baseline == null) {
-            return () -> alone(suite, builds, null);
+            return () -> alone(comparisons, null);
         }
         final Baseline then = Baseline.load(suite.results(), baseline, suite.environment());
         then.environment()
                 .differencesTo(suite.environment())
                 .forEach(difference -> System.out.println(
                         "WARNING: the environment has changed since the baseline was saved: " + difference));
-        final Optional<Arm> earlier = builds.find(then, "A");
+        final Optional<Arm> earlier = new BaselineBuilds(home, comparisons.builder()).find(then, "A");
         if (earlier.isPresent()) {
-            return () -> inTurns(suite, builds, earlier.get());
+            return () -> inTurns(comparisons, earlier.get());
         }
         if (resumes) {
             throw new IOException("nothing to resume: the build of this baseline no longer exists: name=" + baseline
@@ -131,7 +133,7 @@ final class BaselineRun {
         System.out.println("WARNING: the build of baseline " + then.name() + " no longer exists: commit="
                 + then.environment().commit7() + (then.environment().dirty() ? " with local changes" : "")
                 + "; its saved results are used, so only large changes are detected, and no clusters are compared");
-        return () -> alone(suite, builds, then);
+        return () -> alone(comparisons, then);
     }
 
     /**
@@ -143,37 +145,25 @@ final class BaselineRun {
     }
 
     /** Runs the baseline's build and the current build in turns: first their benchmarks, then their clusters. */
-    private int inTurns(final Suite suite, final BaselineBuilds builds, final Arm earlier)
-            throws IOException, InterruptedException {
-        final ComparisonPlan plan = ComparisonPlans.of(settings);
-        final SideBySide.Found found = new SideBySide(suite, plan, comparisons(suite))
-                .resuming(resumes)
-                .compare(
-                        ComparisonRecord.Kind.BRANCHES,
-                        "baseline-" + baseline,
-                        earlier,
-                        suite.here("B"),
-                        BenchmarkEdits.remarks(earlier, suite.here("B"), suite.jar(), plan.benchmarks()));
+    private int inTurns(final Comparisons comparisons, final Arm earlier) throws IOException, InterruptedException {
+        final SideBySide.Found found = comparisons.ofBenchmarks(
+                "baseline-" + baseline, earlier, comparisons.suite().here("B"), List.of());
         final int time = ComparisonOutcome.conclude(home, found);
-        final int load = ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons(suite), resumes);
+        final int load = comparisons.checkClusters(earlier);
         // The first verdict has scrolled out of the terminal by now.
         System.out.println("against baseline " + baseline + ": " + ComparisonOutcome.words(time, load, settings));
         return ComparisonOutcome.worse(
                 ComparisonOutcome.worse(time, load),
-                save(
-                        suite,
-                        builds,
-                        found.directory().readForks().stream()
-                                .filter(fork -> fork.arm().equals("B"))
-                                .toList()));
+                save(comparisons, found.directory().readForks()));
     }
 
     /** Runs the current build alone. If there is a baseline, compares the results with the baseline's saved results. */
-    private int alone(final Suite suite, final BaselineBuilds builds, final @Nullable Baseline then)
+    private int alone(final Comparisons comparisons, final @Nullable Baseline then)
             throws IOException, InterruptedException {
+        final Suite suite = comparisons.suite();
         final Instant startedAt = Instant.now();
         final ComparisonDirectory directory = ComparisonDirectory.create(
-                comparisons(suite), startedAt, "baseline-" + (then == null ? save : then.name()));
+                comparisons.folder(), startedAt, "baseline-" + (then == null ? save : then.name()));
         final int count = settings.integer(BenchSetting.BASELINE_FORKS);
         final ComparisonPlan plan = ComparisonPlans.of(settings);
         final Arm arm = suite.here("B");
@@ -194,22 +184,27 @@ final class BaselineRun {
             comparison.judge(begun, forks);
             code = ComparisonOutcome.tell(directory);
         }
-        return ComparisonOutcome.worse(ComparisonOutcome.worse(code, remembered), save(suite, builds, forks));
+        return ComparisonOutcome.worse(ComparisonOutcome.worse(code, remembered), save(comparisons, forks));
     }
 
-    private static Path comparisons(final Suite suite) {
-        return suite.results().resolve("comparisons");
-    }
-
-    /** Saves the given results and the current build as a baseline, if the user gave a name with {@code --save}. */
-    private int save(final Suite suite, final BaselineBuilds builds, final List<ForkRecord> forks) {
+    /** Saves the forks of arm B and the current build as a baseline, if the user gave a name with {@code --save}. */
+    int save(final Comparisons comparisons, final List<ForkRecord> forks) {
         if (save == null) {
             return 0;
         }
-        final Baseline made = new Baseline(save, suite.environment(), forks);
+        final Suite suite = comparisons.suite();
+        final Baseline made = new Baseline(
+                save,
+                suite.environment(),
+                forks.stream().filter(fork -> fork.arm().equals("B")).toList());
+        if (made.forks().isEmpty()) {
+            System.err.println(
+                    "not saved as a baseline, because no fork ended in time: name=" + save + "; raise --minutes");
+            return Main.EXIT_INVALID;
+        }
         try {
             final Path directory = made.save(suite.results());
-            builds.keep(made, suite.jar());
+            new BaselineBuilds(home, comparisons.builder()).keep(made, suite.jar());
             System.out.println("baseline: " + directory.toAbsolutePath().normalize());
             return 0;
         } catch (final IOException e) {

@@ -1,18 +1,15 @@
 package io.balsa.bench;
 
-import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.SlowdownSearch;
 import io.balsa.compare.build.Commits;
-import io.balsa.compare.comparison.ComparisonRecord;
-import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.history.HistoryRecorder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,6 +46,9 @@ final class BisectCommand implements Callable<Integer> {
             description = "A commit with the slowdown. Default: HEAD.")
     private String bad;
 
+    @Parameters(index = "2", arity = "0..1", paramLabel = "BENCHMARK", description = "The same as --benchmarks.")
+    private List<String> named = new ArrayList<>();
+
     @Mixin
     private CompareOptions options;
 
@@ -57,30 +57,24 @@ final class BisectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
+        options.select(named);
         final BenchSettings settings = options.settings(home);
         final int benchmarks = ComparisonPlans.of(settings).benchmarks().size();
         if (benchmarks != 1) {
             throw new ParameterException(
-                    spec.commandLine(), "name exactly one benchmark with --benchmark: found=" + benchmarks);
+                    spec.commandLine(), "name exactly one benchmark with --benchmarks: found=" + benchmarks);
         }
-        final Path comparisons = options.comparisons(home);
-        Files.createDirectories(comparisons);
-        final Suite suite = Suite.find(home, comparisons);
-        final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
+        final Comparisons comparisons = options.open(home, options.profile(home), false);
         final Commits commits = new Commits(home);
-        if (commits.resolve(bad).equals(suite.environment().commit())) {
+        if (commits.resolve(bad).equals(comparisons.suite().environment().commit())) {
             options.checkBenchmarks(settings);
         }
-        final SideBySide sides = new SideBySide(suite, ComparisonPlans.of(settings), comparisons);
+
         return SlowdownSearch.run(commits, good, bad, (start, commit) -> {
-                    final Arm armA = builder.build("A", start);
-                    final Arm armB = builder.build("B", commit);
-                    final SideBySide.Found found = sides.compare(
-                            ComparisonRecord.Kind.BRANCHES,
-                            "bisect-" + armA.commit7() + "-" + armB.commit7(),
-                            armA,
-                            armB,
-                            List.of());
+                    final Arm armA = comparisons.builder().build("A", start);
+                    final Arm armB = comparisons.builder().build("B", commit);
+                    final SideBySide.Found found =
+                            comparisons.ofBenchmarks(Comparisons.words("bisect", armA, armB), armA, armB, List.of());
                     if (found.record().problems().isEmpty()) {
                         ComparisonOutcome.remember(home, 0, () -> new HistoryRecorder(home)
                                 .addComparison(found.directory(), found.record()));

@@ -6,7 +6,11 @@ import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
+import io.balsa.compare.comparison.Suite;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +21,8 @@ import picocli.CommandLine.Spec;
 
 /** The options that all comparisons share. */
 final class CompareOptions {
+    private static final double MOST_MINUTES = 1_440;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -29,18 +35,21 @@ final class CompareOptions {
     private String profile;
 
     @Option(
-            names = "--benchmark",
-            paramLabel = "KEY",
+            names = {"--benchmarks", "--benchmark"},
+            paramLabel = "REGEX",
             description = "Compare this benchmark instead of the profile's benchmarks. Give a name, such as"
                     + " 'LogAppendBenchmark.append{payloadLength=256}', or a regular expression for JMH."
                     + " If the name omits a parameter, all values of that parameter are measured. Add @sample"
                     + " at the end to compare percentiles too. This option may be given more than once.")
-    private @Nullable List<String> benchmarks;
+    private List<String> benchmarks = new ArrayList<>();
+
+    @Option(names = "--exclude", paramLabel = "REGEX", description = "Leave these benchmarks out. Repeatable.")
+    private List<String> unwanted = new ArrayList<>();
 
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            description = "Approximate duration of the comparison. It ends earlier if the result is clear. Default: the"
+            description = "Time limit for measuring. A comparison ends as soon as its verdict is certain. Default: the"
                     + " profile's compare.minutes, normally 10.")
     private @Nullable Double minutes;
 
@@ -68,8 +77,28 @@ final class CompareOptions {
             settings = with(settings, "--margin", BenchSetting.TURNS_MARGIN, margin.toString());
         }
         final WantedBenchmarks wanted = new WantedBenchmarks(spec.commandLine());
-        final List<String> found = benchmarks == null ? wanted.of(settings) : wanted.find(benchmarks);
-        return with(settings, "--benchmark", BenchSetting.COMPARE_BENCHMARKS, String.join(";", found));
+        final List<String> found = benchmarks.isEmpty() ? wanted.of(settings) : wanted.find(benchmarks);
+        settings = with(settings, "--benchmarks", BenchSetting.COMPARE_BENCHMARKS, String.join(";", found));
+        if (!unwanted.isEmpty()) {
+            settings = settings.with(
+                    BenchSetting.COMPARE_BENCHMARKS,
+                    wanted.without(ComparisonPlans.of(settings).benchmarks(), unwanted));
+        }
+        // A pattern may select more benchmarks than the profile has time for.
+        final double needed = Math.min(
+                MOST_MINUTES, Math.ceil(2 * ComparisonPlans.of(settings).fewestSeconds() / 60));
+        return minutes == null && namesBenchmarks() && needed > settings.seconds(BenchSetting.COMPARE_MINUTES)
+                ? settings.with(BenchSetting.COMPARE_MINUTES, Double.toString(needed))
+                : settings;
+    }
+
+    /** Adds the benchmarks that the command line names without an option. */
+    void select(final List<String> words) {
+        benchmarks.addAll(words);
+    }
+
+    boolean namesBenchmarks() {
+        return !benchmarks.isEmpty();
     }
 
     /** Sets the duration, unless the command line gives one. */
@@ -108,8 +137,10 @@ final class CompareOptions {
                 .check(ComparisonPlans.of(settings).benchmarks());
     }
 
-    /** Returns the directory of the comparisons. */
-    Path comparisons(final Path home) {
-        return output == null ? home.resolve("results").resolve("comparisons") : output;
+    /** Creates the directory of the comparisons, and keeps a copy of this build. */
+    Comparisons open(final Path home, final Profile chosen, final boolean resumes) throws IOException {
+        final Path folder =
+                Files.createDirectories(output == null ? home.resolve("results").resolve("comparisons") : output);
+        return new Comparisons(Suite.find(home, folder), chosen, folder, resumes);
     }
 }

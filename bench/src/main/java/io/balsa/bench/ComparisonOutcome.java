@@ -1,15 +1,11 @@
 package io.balsa.bench;
 
-import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.profile.Profile;
 import io.balsa.compare.HistoryView;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
-import io.balsa.compare.comparison.Suite;
-import io.balsa.compare.fork.Arm;
 import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
@@ -35,39 +31,6 @@ final class ComparisonOutcome {
     /** Prints the results, writes the report, and returns the exit code. */
     static int tell(final ComparisonDirectory directory) throws IOException {
         return ComparisonReport.tell(directory, System.out).exitCode();
-    }
-
-    /**
-     * Compares the cluster of this work tree with that of an earlier build, as one of several checks. A failure is printed and not thrown,
-     * so that it does not hide the other checks.
-     *
-     * @return the exit code; 0 if the profile names no load
-     */
-    static int ofClusters(
-            final Suite suite, final Profile profile, final Arm earlier, final Path comparisons, final boolean resumes)
-            throws InterruptedException {
-        if (!LoadComparison.isWanted(profile.settings())) {
-            return 0;
-        }
-        final Arm here = suite.here("B");
-        try {
-            return conclude(
-                    suite.home(),
-                    new LoadComparison(
-                                    profile,
-                                    suite.environment(),
-                                    comparisons,
-                                    Path.of(suite.environment().dataDisk().directory()))
-                            .compare(
-                                    ComparisonRecord.Kind.BRANCHES,
-                                    "ab-" + earlier.commit7() + "-" + here.commit7(),
-                                    LoadArm.of(earlier, profile, "", suite.jar()),
-                                    LoadArm.of(here, profile, "", suite.jar()),
-                                    resumes));
-        } catch (final IOException e) {
-            System.err.println("clusters not compared: " + Main.reason(e) + "; to skip them, leave turns.loads empty");
-            return Main.EXIT_INVALID;
-        }
     }
 
     /** Adds a valid comparison to the history, reports the results, and returns the exit code. */

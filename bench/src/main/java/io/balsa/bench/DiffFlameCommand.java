@@ -55,7 +55,7 @@ final class DiffFlameCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "BENCHMARK",
             description = "Benchmarks to profile: names, such as 'LogAppendBenchmark.append{payloadLength=256}', or"
-                    + " regular expressions. Default: the benchmarks that 'bench ab' runs.")
+                    + " regular expressions. Default: the benchmarks that 'bench compare' runs.")
     private @Nullable List<String> benchmarks;
 
     @Option(
@@ -83,7 +83,9 @@ final class DiffFlameCommand implements Callable<Integer> {
         final List<ForkPlan> plans = options.plans(home, benchmarks);
         final Suite suite = Suite.find(home, home.resolve("results"));
         final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
-        final Arm armA = builder.build("A", revisionA);
+        final List<String> remarks = new ArrayList<>();
+        final Arm armA = builder.base(revisionA, revisionB, remarks);
+        remarks.forEach(System.out::println);
         final Arm armB = builder.build("B", revisionB);
         final Path directory = options.directory(home, "diff-" + armA.commit7() + "-" + armB.commit7());
         final BranchProfiler profiler =

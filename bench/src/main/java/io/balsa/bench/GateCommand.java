@@ -4,11 +4,12 @@ import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
-import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -23,10 +24,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "gate",
         description = {
-            "Checks this work tree in four steps, in about 25 minutes. 1: the messages, copies and syncs of a request"
+            "Checks this work tree in four steps, in up to 25 minutes. 1: the messages, copies and syncs of a request"
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
-                    + " alloc). 3: no benchmark may be slower than on the target branch (bench ab)."
-                    + " 4: nor may a cluster under load (bench ab --load); --loads '' skips this step.",
+                    + " alloc). 3: no benchmark may be slower than on the target branch (bench compare)."
+                    + " 4: nor may a cluster under load (bench compare --load); --loads '' skips this step.",
             "Exit codes (the worst result of the four steps counts): 0"
                     + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 usage error."
         },
@@ -67,29 +68,29 @@ final class GateCommand implements Callable<Integer> {
                     spec.commandLine(), "no such branch or commit: " + base + "; git branch -a lists all branches");
         }
         final Profile profile = loads.applyTo(options.profile(home));
-        final BenchSettings settings = profile.settings();
+        final BenchSettings settings = spec.commandLine().getParseResult().hasMatchedOption("--minutes")
+                ? Comparisons.sharingTime(profile.settings())
+                : profile.settings();
         options.checkBenchmarks(settings);
-        Suite.keep(home);
+        final Comparisons comparisons =
+                options.open(home, new Profile(profile.name(), settings, profile.nodes()), resumes);
         System.out.println("1 of 4: counters");
         final int counters = counters(home);
         System.out.println("2 of 4: allocation");
         final int allocation = Main.commandLine().execute("alloc");
         System.out.println("3 of 4: " + ArmBuilder.HERE + " against " + base);
-        final int time = time(home, settings);
+        final int time = time(comparisons);
         System.out.println("4 of 4: clusters under load");
-        final int load = LoadComparison.isWanted(settings) ? load(home, profile) : 0;
+        final int load = LoadComparison.isWanted(settings) ? load(comparisons) : 0;
         System.out.println("gate: counters "
                 + (counters == Main.EXIT_REGRESSION ? "CHANGED" : ComparisonOutcome.word(counters)) + ", allocation "
                 + ComparisonOutcome.word(allocation) + ", " + ComparisonOutcome.words(time, load, settings));
         return IntStream.of(counters, allocation, time, load).reduce(0, ComparisonOutcome::worse);
     }
 
-    private int load(final Path home, final Profile profile) throws InterruptedException {
-        final Path comparisons = options.comparisons(home);
+    private int load(final Comparisons comparisons) throws InterruptedException {
         try {
-            final Suite suite = Suite.find(home, comparisons);
-            final Arm earlier = new ArmBuilder(suite, System.out::println).build("A", base);
-            return ComparisonOutcome.ofClusters(suite, profile, earlier, comparisons, resumes);
+            return comparisons.checkClusters(comparisons.builder().base(base, ArmBuilder.HERE, new ArrayList<>()));
         } catch (final IOException e) {
             System.err.println("clusters not compared: " + Main.reason(e));
             return Main.EXIT_INVALID;
@@ -100,9 +101,14 @@ final class GateCommand implements Callable<Integer> {
      * Runs the third check, which compares the speed of two builds. An I/O error is printed and not thrown, so that it does
      * not hide the results of the first two checks.
      */
-    private int time(final Path home, final BenchSettings settings) throws InterruptedException {
+    private int time(final Comparisons comparisons) throws InterruptedException {
         try {
-            return AbCommand.compare(home, settings, options.comparisons(home), base, ArmBuilder.HERE, false, resumes);
+            final List<String> remarks = new ArrayList<>();
+            final Arm earlier = comparisons.builder().base(base, ArmBuilder.HERE, remarks);
+            final Arm here = comparisons.suite().here("B");
+            return ComparisonOutcome.conclude(
+                    comparisons.suite().home(),
+                    comparisons.ofBenchmarks(Comparisons.words("ab", earlier, here), earlier, here, remarks));
         } catch (final IOException e) {
             System.err.println("not compared: " + Main.reason(e));
             return Main.EXIT_INVALID;

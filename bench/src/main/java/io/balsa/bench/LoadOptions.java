@@ -40,8 +40,8 @@ final class LoadOptions {
     /** Rejects the options of the other kind of comparison. */
     void rejectOthers(final boolean isOn) {
         for (final String option : isOn
-                ? List.of("--benchmark", "--flames", "--curve")
-                : List.of("--loads", "--profile-b", "--jdk-a", "--jdk-b", "--workload", "--clients", "--service")) {
+                ? List.of("--benchmarks", "--exclude", "--list", "--new-benchmarks", "--save", "--flames", "--curve")
+                : List.of("--loads", "--profile-b", "--old-jdk", "--new-jdk", "--workload", "--clients", "--service")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(
                         spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,7 +19,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             RunCommand.class,
-            AbCommand.class,
+            CompareCommand.class,
             AaCommand.class,
             AllocCommand.class,
             BisectCommand.class,
@@ -62,6 +64,35 @@ public final class Main {
 
     private static final int USAGE_WIDTH = 100;
 
+    /** The list of commands in the help. Empty lines separate its groups. */
+    private static final String COMMANDS = """
+          run         measure latency, throughput, failover and benchmarks
+          compare     is this build slower than a branch or a baseline?
+          jmh         run JMH with its own options
+          flame       where does the time go?
+          tune        which settings suit this machine?
+          report      write the report of earlier results again
+          history     show the figures of each commit
+          doctor      is this machine fit for measuring?
+
+        Checks of a change:
+          gate        all checks before a merge
+          alloc       does the commit path allocate?
+          bisect      which commit made a benchmark slower?
+          diff-flame  which code became slower?
+          aa          how reliable are comparisons on this machine?
+
+        Studies:
+          peers       Balsa against other systems
+          elections   election times, as in the Raft paper
+          limit       the fastest durable commit on this machine
+          log         the log against a bare file
+          snapshot    what a snapshot costs the clients
+          start       how fast nodes and commands start
+          store       what requests cost in a large store
+          tls         what TLS costs
+        """;
+
     private Main() {}
 
     /** Runs a command and exits with its code. */
@@ -95,6 +126,8 @@ public final class Main {
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(Main::onBadArgument)
                 .setExecutionExceptionHandler(Main::onFailure);
+        command.getHelpSectionMap()
+                .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commands(command));
         // The modules bench and compare have the same version, and are in one jar.
         final String version = "bench " + io.balsa.compare.Main.version();
         command.getCommandSpec().version(version);
@@ -105,6 +138,16 @@ public final class Main {
             }
         });
         return command;
+    }
+
+    /** Lists the commands that a command line has. {@link ServiceBench} has only some of the first group. */
+    private static String commands(final CommandLine command) {
+        final Set<String> names = command.getSubcommands().keySet();
+        return names.contains("peers")
+                ? COMMANDS
+                : COMMANDS.lines()
+                        .filter(line -> names.contains(line.strip().split(" ", 2)[0]))
+                        .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** Adds the command {@code run} if the arguments name no command. The profile {@code groups} stands for a run of {@code peers}. */

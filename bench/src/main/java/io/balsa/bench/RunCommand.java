@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.ClusterForm;
 import io.balsa.bench.cluster.ClusterSource;
 import io.balsa.bench.cluster.RunningCluster;
 import io.balsa.bench.history.RunHistory;
+import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
@@ -89,7 +90,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Also compare this build with a baseline: both builds run in turns, as in bench ab and ab --load, with the same"
+                    "Also compare this build with a baseline: both builds run in turns, as in bench compare and compare --load, with the same"
                             + " exit codes. Exit code 4 means that the baseline was measured on different hardware. If the"
                             + " baseline's build no longer exists and cannot be built again, its saved results are used."
                             + " A comparison with saved results finds only large changes.")
@@ -99,8 +100,8 @@ final class RunCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             description =
-                    "Duration of each comparison with the baseline. Default: the profile's compare.minutes, normally"
-                            + " 10.")
+                    "Time limit for the comparison with the baseline. Default: the profile's compare.minutes, normally 10,"
+                            + " for benchmarks and clusters each.")
     private @Nullable Double minutes;
 
     @Option(
@@ -272,7 +273,8 @@ final class RunCommand implements Callable<Integer> {
             return settings;
         }
         try {
-            return settings.with(BenchSetting.COMPARE_MINUTES, minutes.toString());
+            final BenchSettings limited = settings.with(BenchSetting.COMPARE_MINUTES, minutes.toString());
+            return Workloads.isBuiltIn(settings) ? Comparisons.sharingTime(limited) : limited;
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--minutes: " + e.getMessage(), e);
         }

@@ -9,6 +9,7 @@ import io.balsa.compare.fork.ForkPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -49,6 +50,15 @@ final class WantedBenchmarks {
     /** Returns the benchmarks that the settings name for comparisons, as {@link #find} does. */
     List<String> of(final BenchSettings settings) {
         return find(List.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1)));
+    }
+
+    /** Returns the benchmarks that are not excluded, in the form of the setting. */
+    String without(final List<ForkPlan> plans, final List<String> unwanted) {
+        try {
+            return choice.exclude(plans, unwanted).stream().map(ForkPlan::text).collect(Collectors.joining(";"));
+        } catch (final IllegalArgumentException e) {
+            throw wrong(e);
+        }
     }
 
     /** Rejects benchmarks that the current build does not contain. */

@@ -7,14 +7,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +39,34 @@ class MainTest {
         assertThat(said.toString())
                 .contains("Missing required parameter: 'A';", "Missing required parameter: 'GOOD';")
                 .doesNotContain("'B'", "'BAD'");
+    }
+
+    @Test
+    void shouldLeadWithEightCommandsAndListTheOthersApart() {
+        final CommandLine command = Main.commandLine();
+        final String list = command.getUsageMessage().split("Commands:\\R", -1)[1];
+
+        assertThat(list.lines().takeWhile(line -> !line.isEmpty())).hasSize(8);
+        assertThat(command.getSubcommands().values())
+                .allMatch(one -> list.contains("  " + one.getCommandName() + "  "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', run",
+        "save=a;baseline=, run --save=a",
+        "base=main;minutes=2, compare --base=main --minutes=2",
+        "baseline=a;benchmarks=x\"|y, compare --baseline=a --benchmarks=x\"|y",
+        "base=v1;versus.newBenchmarks=true, compare --base=v1 --new-benchmarks=true"
+    })
+    void shouldTurnMavensPropertiesIntoOptions(final String given, final String expected) throws IOException {
+        final Properties properties = new Properties();
+        properties.load(new StringReader(given.replace(';', '\n')));
+
+        final List<String> words = MavenRun.words(List.of(), properties);
+
+        assertThat(Main.commandLine().parseArgs(words.toArray(String[]::new)).originalArgs())
+                .containsExactly(expected.split(" ", -1));
     }
 
     @Test

@@ -52,10 +52,25 @@ public final class ArmBuilder {
      * @throws IOException if there is no such commit, or if it does not build
      */
     public Arm build(final String name, final String revision) throws IOException, InterruptedException {
-        if (revision.equals(HERE)) {
-            return suite.here(name);
+        return revision.equals(HERE) ? suite.here(name) : arm(name, builder.commit(revision));
+    }
+
+    /**
+     * Builds arm A, with which the revision {@code to} is compared. A branch stands for its merge base; see {@link Commits#base}.
+     *
+     * @param remarks receives what the reader of the verdicts must know about this choice
+     */
+    public Arm base(final String from, final String to, final List<String> remarks)
+            throws IOException, InterruptedException {
+        if (from.equals(HERE)) {
+            return suite.here("A");
         }
-        final Build build = builder.commit(revision);
+        final Commits.Base base = new Commits(suite.home()).base(from, to);
+        remarks.addAll(base.remarks());
+        return arm("A", builder.commit(base));
+    }
+
+    private static Arm arm(final String name, final Build build) throws IOException {
         return new Arm(name, build.label(), build.commit(), BuildStore.onlyJar(build), Suite.jvmArguments(), false);
     }
 

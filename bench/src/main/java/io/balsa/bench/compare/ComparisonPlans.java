@@ -3,13 +3,19 @@ package io.balsa.bench.compare;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.comparison.ComparisonPlan;
+import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.verdict.Question;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Creates the plan of a comparison from the settings of a profile. */
 public final class ComparisonPlans {
+    /** The environment variable that says that Maven has started the suite. */
+    public static final String BY_MAVEN = "BALSA_BENCH_BY_MAVEN";
+
     private static final double SECONDS_PER_MINUTE = 60;
     /** See {@link BenchSetting#COMPARE_WARMUP_LONG}. */
     private static final int LONG_WARMUP_FACTOR = 4;
@@ -29,7 +35,14 @@ public final class ComparisonPlans {
                                 .toList()),
                 SECONDS_PER_MINUTE * settings.seconds(BenchSetting.COMPARE_MINUTES),
                 Question.ofPercent(settings.seconds(BenchSetting.COMPARE_MARGIN)),
-                settings.of("compare"));
+                recorded(settings.of("compare")));
+    }
+
+    /** Returns the settings to save with a comparison. Under Maven, they make the report advise properties instead of flags. */
+    private static Map<String, String> recorded(final Map<String, String> settings) {
+        final Map<String, String> all = new LinkedHashMap<>(settings);
+        all.computeIfAbsent(ComparisonRecord.BY_MAVEN, key -> System.getenv(BY_MAVEN));
+        return all;
     }
 
     private static ForkPlan forkPlan(final String benchmark, final BenchSettings settings) {

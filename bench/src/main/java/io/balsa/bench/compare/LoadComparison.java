@@ -21,6 +21,7 @@ import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
@@ -107,14 +108,10 @@ public final class LoadComparison {
                 : ComparisonDirectory.create(comparisons, startedAt, words + "-load");
         final Question question = Question.ofPercent(settings.number(BenchSetting.TURNS_MARGIN))
                 .atLook(earlier.isPresent() ? directory.read().question().look() + 1 : 1);
-        final List<String> remarks = earlier.isPresent() ? directory.read().remarks() : List.of();
+        final List<String> known = earlier.isPresent() ? directory.read().remarks() : List.of();
         directory.writeBuilds(builds);
         ForkFile.dropUnfinishedLine(directory.forksFile());
-        final int first = 1
-                + directory.readForks().stream()
-                        .mapToInt(ForkRecord::block)
-                        .max()
-                        .orElse(-1);
+        final int first = nextPair(directory);
         final PairPlan plan = new PairPlan(seconds, Math.max(1, Starts.FEWEST_PAIRS - first));
         System.out.printf(
                 "%s%s against %s under load; takes at most %.0f s; results in %s%n",
@@ -144,7 +141,7 @@ public final class LoadComparison {
                         List.of(),
                         List.of(),
                         List.of(),
-                        remarks,
+                        known,
                         false));
                 final Map<String, WarmupRecord> warmups = turns.warmUp(loads, plan.warmUntil(fromSeconds));
                 final PairPlan.Rest rest = plan.afterWarmup(pair - first + 1, fromSeconds, progress.elapsedSeconds());
@@ -155,17 +152,42 @@ public final class LoadComparison {
                 final List<Map<String, StartTurns>> starts =
                         measure(turns, loads, warmups, rest.turnSeconds(), progress);
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
-                hasNext = rest.pairs() > 0;
+                // A comparison of a build with itself records noise, so it uses all its time.
+                hasNext = rest.pairs() > 0
+                        && (kind == ComparisonRecord.Kind.SELF
+                                || !Starts.isCertain(
+                                        ForkPairs.of(
+                                                directory.readForks(),
+                                                armA.build().name(),
+                                                armB.build().name()),
+                                        question));
             }
-            final ComparisonRecord found =
-                    Judgement.of(directory.read().remarking(turns.remarks()), directory.readForks(), NoiseHistory.NONE);
-            directory.write(found);
-            return new SideBySide.Found(directory, found);
+            return judge(directory, turns);
         } catch (final IllegalStateException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
             progress.finish();
         }
+    }
+
+    private static SideBySide.Found judge(final ComparisonDirectory directory, final ClusterTurns turns)
+            throws IOException {
+        final List<String> remarks = new ArrayList<>(turns.remarks());
+        if (nextPair(directory) < Starts.FEWEST_PAIRS) {
+            remarks.add("a second pair of starts did not fit into the time; raise --minutes");
+        }
+        final ComparisonRecord found =
+                Judgement.of(directory.read().remarking(remarks), directory.readForks(), NoiseHistory.NONE);
+        directory.write(found);
+        return new SideBySide.Found(directory, found);
+    }
+
+    private static int nextPair(final ComparisonDirectory directory) throws IOException {
+        return 1
+                + directory.readForks().stream()
+                        .mapToInt(ForkRecord::block)
+                        .max()
+                        .orElse(-1);
     }
 
     /** Gives a warm pair its turns. Returns them for each load, by the names of the arms. */

@@ -80,7 +80,7 @@ public final class Doctor {
                                 "cores",
                                 found,
                                 "the load generator and the nodes share the cores: compare figures only within one"
-                                        + " run; to compare two branches, use bench ab"));
+                                        + " run; to compare two branches, use bench compare"));
     }
 
     private void governor() {

@@ -142,10 +142,7 @@ public enum BenchSetting {
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */
     COMPARE_ITERATION_MS("compare.iteration.ms", Kind.COUNT, "100"),
-    /**
-     * Approximate duration of a comparison of two builds, in minutes. The comparison runs as many forks as fit into this time, but at least
-     * six of each build.
-     */
+    /** Time limit for a comparison of two builds, in minutes. */
     COMPARE_MINUTES("compare.minutes", Kind.MINUTES, "10"),
     /** Largest slowdown that a comparison still accepts, in percent. */
     COMPARE_MARGIN("compare.margin", Kind.PERCENTILE, "5"),

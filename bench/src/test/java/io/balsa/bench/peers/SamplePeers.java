@@ -133,6 +133,16 @@ public final class SamplePeers {
         final String hlog = "hlog/" + name + "-" + load.key() + ".hlog";
         HistogramLog.write(directory.path().resolve(hlog), List.of(latencies));
         return new LoadFigures(
-                load, failure, 50_000 / cost, LatencySummary.of(latencies), 20 * cost, 5, 0.1, 0.01, 0, hlog, 0.02);
+                load,
+                failure,
+                50_000 / cost,
+                LatencySummary.of(latencies),
+                20 * cost,
+                5,
+                0.1,
+                0.01,
+                0,
+                hlog,
+                name.startsWith("slower") ? 0.3 : 0.02);
     }
 }

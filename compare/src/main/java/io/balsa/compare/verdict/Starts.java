@@ -79,6 +79,25 @@ public final class Starts {
         return Gate.judge(family, asked);
     }
 
+    /**
+     * Returns whether a comparison may end before its time is over: one figure is slower, or none is. This is asked after each pair, so the
+     * intervals have the far higher {@link Question#confidenceToStop}.
+     */
+    public static boolean isCertain(final List<ForkPairs> loads, final Question asked) {
+        final List<Outcome> outcomes = new ArrayList<>();
+        for (final ForkPairs pairs : loads) {
+            final int count = pairs.armA().size();
+            if (count < FEWEST_PAIRS) {
+                return false;
+            }
+            for (final LoadFigure figure : LoadFigure.values()) {
+                outcomes.add(
+                        figure.ask(asked).answer(estimate(pairs, figure, asked.confidenceToStop(count, FEWEST_PAIRS))));
+            }
+        }
+        return outcomes.contains(Outcome.REGRESSED) || !outcomes.contains(Outcome.INCONCLUSIVE);
+    }
+
     private static Verdict judge(final ForkPairs pairs, final LoadFigure figure, final Question asked) {
         final Question question = figure.ask(asked);
         final Estimate estimate = estimate(pairs, figure, asked.confidence());

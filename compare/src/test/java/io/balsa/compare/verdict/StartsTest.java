@@ -43,6 +43,28 @@ class StartsTest {
     }
 
     @Test
+    void shouldDecideNineInTenWithFourPairs() {
+        assertThat(answers(4, 0.025, 1).notSlower()).isGreaterThanOrEqualTo(0.9);
+        assertThat(answers(4, 0.055, 1.25).slower()).isGreaterThanOrEqualTo(0.9);
+    }
+
+    @Test
+    void shouldEndEarlyOnlyWhenTheVerdictIsCertain() {
+        assertThat(untilCertain(starts(12, 0.02, 2))).hasSize(2 * Starts.FEWEST_PAIRS);
+        assertThat(untilCertain(starts(12, 0.01, 1))).hasSizeLessThan(2 * 12);
+        assertThat(untilCertain(starts(4, 0.02, 1.08))).hasSize(2 * 4);
+    }
+
+    private static List<ForkRecord> untilCertain(final List<ForkRecord> starts) {
+        int count = 2;
+        while (count < starts.size()
+                && !Starts.isCertain(ForkPairs.of(starts.subList(0, count), Replay.ARM_A, Replay.ARM_SAME), QUESTION)) {
+            count += 2;
+        }
+        return starts.subList(0, count);
+    }
+
+    @Test
     void shouldGiveNoVerdictOnOnePairOfStarts() {
         assertThat(Gate.paired(starts(1, 0, 2), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
                 .isEmpty();
@@ -64,8 +86,8 @@ class StartsTest {
     }
 
     private Answers answers(final int pairs, final double startNoise, final double slowdown) {
-        return Answers.of(Stream.generate(
-                        () -> Gate.paired(starts(pairs, startNoise, slowdown), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
+        return Answers.of(Stream.generate(() -> Gate.paired(
+                        untilCertain(starts(pairs, startNoise, slowdown)), Replay.ARM_A, Replay.ARM_SAME, QUESTION))
                 .limit(COMPARISONS)
                 .toList());
     }

@@ -40,6 +40,11 @@ class PeersPageTest {
     }
 
     @Test
+    void shouldMarkTheSystemWhoseCompilerWasStillWorking() {
+        assertThat(page).contains("had not settled", "Slower &lt;1&gt; (?)").doesNotContain("Faster 2 (?)");
+    }
+
+    @Test
     void shouldSayWhyASystemIsMissing() {
         assertThat(page)
                 .contains("not measured: absent: it is not installed", "not measured: broken: it does not start")

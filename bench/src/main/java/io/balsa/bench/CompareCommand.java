@@ -1,0 +1,249 @@
+package io.balsa.bench;
+
+import io.balsa.bench.compare.ArmBuilder;
+import io.balsa.bench.compare.BaselineBuilds;
+import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.compare.LoadArm;
+import io.balsa.bench.profile.Profile;
+import io.balsa.compare.SideBySide;
+import io.balsa.compare.SoloRun;
+import io.balsa.compare.build.BenchmarkCode;
+import io.balsa.compare.comparison.Baseline;
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.flames.RegressionFlames;
+import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.ForkRunner;
+import io.balsa.compare.platform.ScratchFolder;
+import io.balsa.compare.verdict.ForkPairs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Compares two builds. The options have the names and the meanings that they have in Versus. */
+@Command(
+        name = "compare",
+        aliases = "ab",
+        customSynopsis = {
+            "bench compare [OPTIONS] A [B [REGEX...]]",
+            "       bench compare [OPTIONS] --base A | --baseline NAME | --save NAME | --list  [REGEX...]"
+        },
+        description = {
+            "Checks whether branch B is slower than branch A by more than a margin. Builds each branch once, and runs"
+                    + " their benchmarks in turns, in separate JVMs. With --load, it compares what the clients of two clusters see.",
+            "A and B are branches, tags or commits. B is '.' by default: this work tree with its local changes. If A is a branch, its merge base with B is measured.",
+            "Exit codes: 0 B is faster or within the margin; 1 a benchmark REGRESSED; 2 inconclusive,"
+                    + " more forks are needed; 3 the comparison is invalid; 4 the baseline is from other hardware; 64 usage error."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class CompareCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(arity = "0..*", hidden = true)
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--base", paramLabel = "A", description = "Compare this work tree with A.")
+    private @Nullable String base;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "NAME",
+            description = "Compare this work tree with the build that was saved under this name.")
+    private @Nullable String baseline;
+
+    @Option(
+            names = "--save",
+            paramLabel = "NAME",
+            description = "Save the build of this work tree and its times under this name.")
+    private @Nullable String save;
+
+    @Option(names = "--list", description = "Only print the selected benchmarks of this work tree.")
+    private boolean lists;
+
+    @Option(names = "--new-benchmarks", description = "Run the benchmarks of B against the library of A, too.")
+    private boolean sharesBenchmarks;
+
+    @Option(
+            names = "--flames",
+            description =
+                    "Afterwards, draw a differential flame graph of each benchmark that REGRESSED or allocates more.")
+    private boolean wantsFlames;
+
+    @Option(names = "--resume", description = "Continue the latest comparison of the same two builds.")
+    private boolean resumes;
+
+    @Mixin
+    private CompareOptions options;
+
+    @Option(names = "--load", description = LoadOptions.DESCRIPTION)
+    private boolean comparesClusters;
+
+    @Mixin
+    private LoadOptions load;
+
+    @Option(
+            names = "--profile-b",
+            paramLabel = "NAME",
+            description = "With --load: the profile for the nodes of B. The load is always that of --profile.")
+    private @Nullable String profileB;
+
+    @Option(
+            names = {"--old-jdk", "--jdk-a"},
+            paramLabel = "DIR",
+            description = "With --load: the JDK for nodes and client of A.")
+    private @Nullable Path jdkA;
+
+    @Option(
+            names = {"--new-jdk", "--jdk-b"},
+            paramLabel = "DIR",
+            description = "The same for B.")
+    private @Nullable Path jdkB;
+
+    private CompareCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        final Path home = Path.of(System.getProperty("balsa.home", ""));
+        final String revisionB = readWords();
+        check();
+        final Profile profile = comparesClusters ? load.checked(options.profile(home)) : options.profile(home);
+        if (!comparesClusters && revisionB.equals(ArmBuilder.HERE)) {
+            options.checkBenchmarks(profile.settings());
+        }
+        if (lists) {
+            ComparisonPlans.of(profile.settings())
+                    .benchmarks()
+                    .forEach(plan -> spec.commandLine().getOut().println(plan.text()));
+            return 0;
+        }
+        if (comparesClusters) {
+            return compareClusters(home, profile, revisionB);
+        }
+        final BaselineRun baselines = new BaselineRun(spec.commandLine(), home, profile, save, baseline, resumes);
+        final Comparisons comparisons = options.open(home, profile, resumes);
+        try (ScratchFolder scratch = ScratchFolder.create(Suite.arms(home))) {
+            if (base == null && baseline == null) {
+                final Suite suite = comparisons.suite();
+                final List<ForkRecord> forks =
+                        SoloRun.print(new ForkRunner(suite.jar(), scratch.path()), suite.here("B"), comparisons.plan());
+                return ComparisonOutcome.worse(
+                        baselines.save(comparisons, forks),
+                        forks.stream().allMatch(ForkPairs::measured) ? 0 : Main.EXIT_INVALID);
+            }
+            final List<String> remarks = new ArrayList<>();
+            final Arm old = older(comparisons, revisionB, remarks);
+            final Arm armB = comparisons.builder().build("B", revisionB);
+            final Arm armA = sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
+            final SideBySide.Found found =
+                    comparisons.ofBenchmarks(Comparisons.words("ab", armA, armB), armA, armB, remarks);
+            if (wantsFlames) {
+                RegressionFlames.draw(
+                        found.directory(),
+                        found.record(),
+                        comparisons.suite(),
+                        armA,
+                        armB,
+                        comparisons.plan().benchmarks());
+            }
+            return ComparisonOutcome.worse(
+                    baselines.save(comparisons, found.directory().readForks()), conclude(home, found));
+        }
+    }
+
+    /** Returns B. Without an option that names a build, the first two words are A and B. All other words are benchmarks. */
+    private String readWords() {
+        String revisionB = ArmBuilder.HERE;
+        if (base == null && baseline == null && save == null && !lists && !words.isEmpty()) {
+            base = words.remove(0);
+            revisionB = words.isEmpty() ? revisionB : words.remove(0);
+        }
+        options.select(words);
+        return revisionB;
+    }
+
+    private void check() {
+        load.rejectOthers(comparesClusters);
+        final boolean hasOlder = base != null || baseline != null;
+        require(
+                hasOlder || save != null || lists || options.namesBenchmarks(),
+                "Missing required parameter: 'A'; name a branch, or use --base, --baseline or --save");
+        require(base == null || baseline == null, "--base and --baseline both name the old build; use one of them");
+        require(
+                Stream.of(base, baseline, save).noneMatch(name -> name != null && name.isBlank()),
+                "--base, --baseline and --save need a name");
+        require(!lists || save == null, "--list keeps nothing, so it takes no --save");
+        require(
+                hasOlder || !(resumes || wantsFlames || sharesBenchmarks),
+                "--resume, --flames and --new-benchmarks need --base or --baseline");
+        require(!comparesClusters || words.isEmpty(), "--load takes no benchmarks: found=" + words);
+    }
+
+    private void require(final boolean holds, final String problem) {
+        if (!holds) {
+            throw new ParameterException(spec.commandLine(), problem);
+        }
+    }
+
+    private Arm older(final Comparisons comparisons, final String revisionB, final List<String> remarks)
+            throws IOException, InterruptedException {
+        if (base != null) {
+            return comparisons.builder().base(base, revisionB, remarks);
+        }
+        final Suite suite = comparisons.suite();
+        return new BaselineBuilds(suite.home(), comparisons.builder())
+                .find(Baseline.load(suite.results(), Objects.requireNonNull(baseline), suite.environment()), "A")
+                .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name=" + baseline
+                        + "; save it again with --save"));
+    }
+
+    /** The history follows commits, so it must not get the effect of a profile, a JDK or other benchmarks. */
+    private int conclude(final Path home, final SideBySide.Found found) throws IOException {
+        return profileB == null && Objects.equals(jdkA, jdkB) && !sharesBenchmarks
+                ? ComparisonOutcome.conclude(home, found)
+                : ComparisonOutcome.tell(found.directory());
+    }
+
+    private int compareClusters(final Path home, final Profile profile, final String revisionB)
+            throws IOException, InterruptedException {
+        final Profile other = profileB == null ? profile : load.applyTo(options.load(home, profileB));
+        final String javaA = load.javaOf(jdkA);
+        final String javaB = load.javaOf(jdkB);
+        final Comparisons comparisons = options.open(home, profile, resumes);
+        final List<String> remarks = new ArrayList<>();
+        final Arm armA = labelled(older(comparisons, revisionB, remarks), profile, jdkA);
+        final Arm armB = labelled(comparisons.builder().build("B", revisionB), other, jdkB);
+        final Path jar = comparisons.suite().jar();
+        final SideBySide.Found found = comparisons
+                .ofClusters()
+                .compare(
+                        ComparisonRecord.Kind.BRANCHES,
+                        Comparisons.words("ab", armA, armB),
+                        LoadArm.of(armA, profile, javaA, jar),
+                        LoadArm.of(armB, other, javaB, jar),
+                        resumes);
+        found.directory().write(found.record().remarking(remarks));
+        return conclude(home, found);
+    }
+
+    private Arm labelled(final Arm arm, final Profile profile, final @Nullable Path jdk) {
+        final String label = arm.label()
+                + (profileB == null ? "" : " with profile " + profile.name())
+                + (jdk == null ? "" : " on " + jdk.getFileName());
+        return arm.as(arm.name(), label, List.of());
+    }
+}

@@ -1,0 +1,96 @@
+package io.balsa.bench;
+
+import io.balsa.bench.compare.ArmBuilder;
+import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.compare.LoadArm;
+import io.balsa.bench.compare.LoadComparison;
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
+import io.balsa.compare.SideBySide;
+import io.balsa.compare.comparison.ComparisonPlan;
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.fork.Arm;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Connects the commands to the engine of Versus. It supplies Balsa's builds, the settings of a profile, and the folder {@code results}.
+ *
+ * @param profile the settings, with those of the command line
+ * @param folder parent directory of all comparisons
+ * @param resumes whether to continue the latest comparison of the same builds
+ */
+record Comparisons(Suite suite, Profile profile, Path folder, boolean resumes) {
+    ArmBuilder builder() {
+        return new ArmBuilder(suite, System.out::println);
+    }
+
+    ComparisonPlan plan() {
+        return ComparisonPlans.of(profile.settings());
+    }
+
+    SideBySide sides() throws IOException {
+        return new SideBySide(suite, plan(), folder).resuming(resumes);
+    }
+
+    /** Returns the end of a directory's name. */
+    static String words(final String verb, final Arm armA, final Arm armB) {
+        return verb + "-" + armA.commit7() + "-" + armB.commit7();
+    }
+
+    SideBySide.Found ofBenchmarks(final String words, final Arm armA, final Arm armB, final List<String> remarks)
+            throws IOException, InterruptedException {
+        return sides().compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, remarks);
+    }
+
+    LoadArm cluster(final Arm build) throws IOException {
+        return LoadArm.of(build, profile, "", suite.jar());
+    }
+
+    LoadComparison ofClusters() {
+        return new LoadComparison(
+                profile,
+                suite.environment(),
+                folder,
+                Path.of(suite.environment().dataDisk().directory()));
+    }
+
+    /**
+     * Compares the cluster of this work tree with that of an earlier build, as one of several checks.
+     *
+     * @return the exit code; 0 if the profile names no load
+     */
+    int checkClusters(final Arm earlier) throws InterruptedException {
+        if (!LoadComparison.isWanted(profile.settings())) {
+            return 0;
+        }
+        final Arm here = suite.here("B");
+        try {
+            return ComparisonOutcome.conclude(
+                    suite.home(),
+                    ofClusters()
+                            .compare(
+                                    ComparisonRecord.Kind.BRANCHES,
+                                    words("ab", earlier, here),
+                                    cluster(earlier),
+                                    cluster(here),
+                                    resumes));
+        } catch (final IOException e) {
+            // An exception would hide the other checks.
+            System.err.println("clusters not compared: " + Main.reason(e) + "; to skip them, leave turns.loads empty");
+            return Main.EXIT_INVALID;
+        }
+    }
+
+    /** Gives benchmarks and clusters half of the time each, if both are compared. */
+    static BenchSettings sharingTime(final BenchSettings settings) {
+        return LoadComparison.isWanted(settings)
+                ? settings.with(
+                        BenchSetting.COMPARE_MINUTES,
+                        Double.toString(settings.seconds(BenchSetting.COMPARE_MINUTES) / 2))
+                : settings;
+    }
+}
