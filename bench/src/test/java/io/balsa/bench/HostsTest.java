@@ -181,7 +181,7 @@ class HostsTest {
         assertThat(bench.inputReader(UTF_8)
                         .lines()
                         .peek(System.out::println)
-                        .anyMatch(line -> line.contains("closed loop, 3")))
+                        .anyMatch(line -> line.contains("closed-3: 3 outstanding")))
                 .isTrue();
         assertThat(hosts.jvms(2)).hasSize(jvms);
     }

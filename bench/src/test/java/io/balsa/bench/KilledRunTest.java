@@ -41,7 +41,7 @@ class KilledRunTest {
     @Test
     void shouldHaveTheLoadsThatRanWhenItIsKilledInTheNext() throws IOException, ProfileException {
         final RunDirectory run = killed(
-                "closed loop, 3 outstanding",
+                "closed-3: 3 outstanding",
                 Map.of(
                         "cluster.form", "in-process",
                         "warmup.seconds", "0.5",

@@ -152,15 +152,7 @@ public final class LoadComparison {
                 final List<Map<String, StartTurns>> starts =
                         measure(turns, loads, warmups, rest.turnSeconds(), progress);
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
-                // A comparison of a build with itself records noise, so it uses all its time.
-                hasNext = rest.pairs() > 0
-                        && (kind == ComparisonRecord.Kind.SELF
-                                || !Starts.isCertain(
-                                        ForkPairs.of(
-                                                directory.readForks(),
-                                                armA.build().name(),
-                                                armB.build().name()),
-                                        question));
+                hasNext = rest.pairs() > 0 && !isDecided(directory);
             }
             return judge(directory, turns);
         } catch (final IllegalStateException e) {
@@ -180,6 +172,14 @@ public final class LoadComparison {
                 Judgement.of(directory.read().remarking(remarks), directory.readForks(), NoiseHistory.NONE);
         directory.write(found);
         return new SideBySide.Found(directory, found);
+    }
+
+    /** A comparison of a build with itself records noise, so it uses all its time. */
+    private static boolean isDecided(final ComparisonDirectory directory) throws IOException {
+        final ComparisonRecord begun = directory.read();
+        final List<ForkPairs> loads = ForkPairs.of(
+                directory.readForks(), begun.armA().name(), begun.armB().name());
+        return begun.kind() != ComparisonRecord.Kind.SELF && Starts.isCertain(loads, begun.question());
     }
 
     private static int nextPair(final ComparisonDirectory directory) throws IOException {

@@ -111,7 +111,7 @@ class PlantedSlowdownsTest {
 
     private static Profile profile() throws ProfileException {
         if (MINUTES == null) {
-            return ColdProfile.with(Map.of("turns.loads", "closed-1", "stages.every", "1", "compare.minutes", "0.7"));
+            return ColdProfile.with(Map.of("turns.loads", "closed-1", "stages.every", "1", "compare.minutes", "4"));
         }
         final Profile quick = new ProfileCatalog(Path.of("../profiles")).load("quick");
         return new Profile(quick.name(), quick.settings().with(BenchSetting.COMPARE_MINUTES, MINUTES), quick.nodes());

@@ -132,7 +132,10 @@ class TuningPageTest {
     void shouldShowTablesWhenShownOnATerminal() {
         assertThat(TuningConsole.render(tuning))
                 .contains(
-                        "Screening: effect of each change", "Confirmation: ", "IMPROVED", "better: candidate " + tuning.winner());
+                        "Screening: effect of each change",
+                        "Confirmation: ",
+                        "IMPROVED",
+                        "better: candidate " + tuning.winner());
     }
 
     @Test
