@@ -52,7 +52,9 @@ class ConfirmationTest {
                 .extracting(MetricVerdict::metric)
                 .containsExactly(Objective.THROUGHPUT, Objective.P999, Objective.CPU);
         assertThat(confirmation.verdicts().get(0).outcome()).isEqualTo(Outcome.IMPROVED);
-        assertThat(confirmation.reasons().get(0)).startsWith("rate (as time) -23.1% (-24.6% to -21.5%").endsWith("IMPROVED");
+        assertThat(confirmation.reasons().get(0))
+                .startsWith("rate (as time) -23.1% (-24.6% to -21.5%")
+                .endsWith("IMPROVED");
     }
 
     @Test
