@@ -2,7 +2,6 @@ package io.balsa.compare;
 
 import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.Build;
-import io.balsa.compare.build.BuildDigest;
 import io.balsa.compare.build.Commits;
 import io.balsa.compare.build.ProjectBuilder;
 import io.balsa.compare.build.SameBytes;
@@ -207,13 +206,11 @@ final class BuildComparison {
                         .missingIn(runner.benchmarks(armB), one)
                         .forEach(name -> remarks.add("not compared, because only the older build has it: " + name));
             }
+            BenchmarkCode.refuseNamesakes(armB, benchmarks);
             final List<BenchmarkModule> measured = modules(runner, armB, benchmarks);
             if (oldJvm.equals(newJvm) && SameBytes.in(modules(runner, armA, benchmarks), measured)) {
-                remarks.add("both builds have the same bytes, so any difference is noise");
-                // Sharing the benchmarks rightly removes the difference if only they have changed.
-                if (mustDiffer
-                        && (!options.sharesBenchmarks
-                                || BuildDigest.of(old.jar()).equals(BuildDigest.of(armB.jar())))) {
+                remarks.add(SameBytes.remark(new Commits(root), old, armB));
+                if (mustDiffer) {
                     SameBytes.refuseChanges(new Commits(root), old, armB, measured);
                 }
             }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +57,29 @@ public final class BenchmarkCode {
             }
         }
         return edited.isEmpty() ? List.of() : List.of(EDITED + String.join(", ", edited));
+    }
+
+    /** Refuses a benchmark whose full name exists in independent modules. Only the first would run, so a slowdown in another could pass. */
+    public static void refuseNamesakes(final Arm arm, final List<ForkPlan> plans) throws IOException {
+        final Map<String, Path> first = new HashMap<>();
+        for (final BenchmarkModule module : BenchmarkModule.of(arm.jar()).stream()
+                .filter(BenchmarkModule::hasBenchmarks)
+                .toList()) {
+            try (ClassFiles files = new ClassFiles(List.of(module))) {
+                for (final String benchmark :
+                        plans.stream().map(ForkPlan::benchmark).distinct().toList()) {
+                    for (final String file : generated(files, "." + benchmark)) {
+                        final Path other = first.putIfAbsent(file, files.homes.get(file));
+                        if (other != null
+                                && !BuildStore.complete(module.classPath()).contains(other)) {
+                            throw new IOException("several modules have this benchmark: benchmark=" + benchmark
+                                    + ", module=" + module.values("name")
+                                    + "; rename or exclude it, or run this command in the folder of one module");
+                        }
+                    }
+                }
+            }
+        }
     }
 
     /**
@@ -126,12 +150,7 @@ public final class BenchmarkCode {
 
     /** Returns the class files of the benchmarks whose names have this end. The search starts at the classes that JMH has generated. */
     private static Set<String> code(final ClassFiles files, final String end) throws IOException {
-        final Set<String> code = files.homes.keySet().stream()
-                .filter(file -> file.endsWith("_jmhTest.class"))
-                .filter(file -> ("." + file)
-                        .replaceAll("/(jmh_)?generated/|[/_]", ".")
-                        .endsWith(end.replace('_', '.') + ".jmhTest.class"))
-                .collect(Collectors.toCollection(TreeSet::new));
+        final Set<String> code = generated(files, end);
         grow(files, code, file -> GENERATED.matcher(file).matches());
         final Set<Path> folders =
                 code.stream().map(files.homes::get).filter(Files::isDirectory).collect(Collectors.toSet());
@@ -140,6 +159,15 @@ public final class BenchmarkCode {
         grow(files, withHelpers, HELPER.asMatchPredicate());
         // If nothing else is used, the supposed helpers are the library.
         return used(files, withHelpers).isEmpty() ? code : withHelpers;
+    }
+
+    private static Set<String> generated(final ClassFiles files, final String end) {
+        return files.homes.keySet().stream()
+                .filter(file -> file.endsWith("_jmhTest.class"))
+                .filter(file -> ("." + file)
+                        .replaceAll("/(jmh_)?generated/|[/_]", ".")
+                        .endsWith(end.replace('_', '.') + ".jmhTest.class"))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static void grow(final ClassFiles files, final Set<String> code, final Predicate<String> isHelper)

@@ -3,11 +3,17 @@ package io.balsa.compare.build;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds builds that lack their change, for example because they take the library from a repository. Their comparison would always pass. */
 public final class SameBytes {
+    /** With this remark, a comparison ends after the fewest pairs, and passes whatever the noise shows. */
+    public static final String UNAFFECTED = "the change does not affect the measured bytes, so any difference is noise";
+
     private static final Pattern SOURCE = Pattern.compile("(?!(.*/)?src/test/).*\\.(java|kt|scala|groovy|clj)");
     private static final int TOLD_FILES = 5;
 
@@ -27,13 +33,17 @@ public final class SameBytes {
             final Commits repository, final Arm then, final Arm now, final List<BenchmarkModule> measured)
             throws IOException {
         final boolean isAllSame = in(BenchmarkModule.of(then.jar()), BenchmarkModule.of(now.jar()));
-        try (ClassFiles files = new ClassFiles(measured)) {
-            final List<String> lost = repository.changes(then, now).stream()
-                    .filter(file -> SOURCE.matcher(file).matches()
-                            ? isAllSame || has(files, file.replaceFirst("\\w+$", "class"))
-                            : file.contains("resources/") && has(files, file))
-                    .limit(TOLD_FILES)
-                    .toList();
+        try (ClassFiles files = new ClassFiles(measured);
+                ClassFiles old = new ClassFiles(BenchmarkModule.of(then.jar()))) {
+            final List<String> lost = new ArrayList<>();
+            for (final String file : repository.changes(then, now)) {
+                final boolean isLost = SOURCE.matcher(file).matches()
+                        ? isAllSame || isSame(old, files, file.replaceFirst("\\w+$", "class"))
+                        : file.contains("resources/") && isSame(old, files, file);
+                if (isLost && lost.size() < TOLD_FILES) {
+                    lost.add(file);
+                }
+            }
             if (!lost.isEmpty()) {
                 throw new IOException("both builds have the same bytes, although their sources differ: old="
                         + then.commit7() + ", new=" + now.commit7() + ", changed=" + lost
@@ -43,7 +53,18 @@ public final class SameBytes {
         }
     }
 
-    private static boolean has(final ClassFiles files, final String path) {
-        return files.homes.keySet().stream().anyMatch(name -> ("/" + path).endsWith("/" + name));
+    /** Returns the remark for arms with the same bytes. If their sources are the same, too, the user is testing the machine, and gets real verdicts. */
+    public static String remark(final Commits repository, final Arm then, final Arm now) {
+        return repository.changes(then, now).isEmpty()
+                ? "both builds have the same bytes, so any difference is noise"
+                : UNAFFECTED;
+    }
+
+    /** Returns whether both builds have the same file for a source path. They may differ in a benchmark that the new arm lends to the old one. */
+    private static boolean isSame(final ClassFiles then, final ClassFiles now, final String path) throws IOException {
+        final Optional<String> file = now.homes.keySet().stream()
+                .filter(name -> ("/" + path).endsWith("/" + name))
+                .findFirst();
+        return file.isPresent() && Arrays.equals(then.read(file.get()), now.read(file.get()));
     }
 }

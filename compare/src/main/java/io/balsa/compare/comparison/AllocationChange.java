@@ -34,6 +34,9 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
     /** Minimum difference in bytes per operation that is reported. A smaller difference may be caused by the profilers' own allocations. */
     private static final double LEAST_BYTES = 0.5;
 
+    /** The bytes that JMH allocates in an iteration differ by up to this amount between forks. */
+    private static final double JITTER_BYTES = 128;
+
     private static final double LEAST_SHARE = 0.02;
 
     /** JMH and its profilers allocate less than this many bytes per nanosecond. The value equals 1 MB in an iteration of 100 ms. */
@@ -71,7 +74,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         if (Math.abs(bytesB - bytesA) <= enough) {
             return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
         }
-        if (isMore(less, more, enough, confidence)) {
+        if (isMore(less, more, Math.max(enough, JITTER_BYTES / more.get(0).operations(0)), confidence)) {
             if (TimedCost.explains(Math.abs(bytesB - bytesA), less, more, ForkRecord.Iteration::allocatedBytes)) {
                 return new AllocationChange(key, bytesA, bytesB, isHigher ? Outcome.REGRESSED : Outcome.IMPROVED);
             }

@@ -86,13 +86,7 @@ public final class Comparison {
         final ForkSession session = session(progress);
         session.run(schedule(armA, armB), needs, plan);
         progress.finish();
-        final ComparisonRecord found = judge(needs.record(), session.forks());
-        final ComparisonRecord whole = found.judged(
-                found.elapsedSeconds(),
-                needs.completed(found.verdicts(), session.forks()),
-                found.allocations(),
-                found.problems(),
-                false);
+        final ComparisonRecord whole = needs.completed(judge(needs.record(), session.forks()), session.forks());
         directory.write(whole);
         return whole;
     }

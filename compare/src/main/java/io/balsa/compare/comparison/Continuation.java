@@ -1,5 +1,6 @@
 package io.balsa.compare.comparison;
 
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Estimate;
@@ -56,7 +57,7 @@ final class Continuation {
     List<ForkPlan> open(final List<ForkRecord> added) {
         final boolean isDecided = record.question().look() == 1
                 && plan.benchmarks().stream().allMatch(one -> missingPairs(one.key(), added) == 0)
-                && plan.benchmarks().stream().anyMatch(one -> isSlower(one.key(), added));
+                && plan.benchmarks().stream().anyMatch(one -> isUnaffected() || isSlower(one.key(), added));
         return plan.benchmarks().stream()
                 .filter(one -> !isDecided && !isKnown(one.key(), added))
                 .toList();
@@ -70,10 +71,14 @@ final class Continuation {
                         - pairs(key, added).map(pairs -> pairs.forks() / 2).orElse(0));
     }
 
-    /** Returns the verdicts, with an inconclusive one for each benchmark that had no time for an estimate. */
-    List<Verdict> completed(final List<Verdict> verdicts, final List<ForkRecord> added) {
+    private boolean isUnaffected() {
+        return record.remarks().contains(SameBytes.UNAFFECTED);
+    }
+
+    /** Adds what the forks cannot show: that a benchmark had no time for an estimate, or that both arms ran the same bytes. */
+    ComparisonRecord completed(final ComparisonRecord found, final List<ForkRecord> added) {
         final Map<String, Verdict> all = new LinkedHashMap<>();
-        verdicts.forEach(verdict -> all.put(verdict.key(), verdict));
+        found.verdicts().forEach(verdict -> all.put(verdict.key(), verdict));
         for (final ForkPlan benchmark : plan.benchmarks()) {
             final String key = benchmark.key();
             final int missing = missingPairs(key, added);
@@ -92,7 +97,15 @@ final class Continuation {
                                 List.of("the time was over: missing pairs of forks=" + missing)));
             }
         }
-        return List.copyOf(all.values());
+        if (isUnaffected()) {
+            all.replaceAll((key, verdict) -> verdict.overruled(Outcome.EQUIVALENT, SameBytes.UNAFFECTED));
+        }
+        return found.judged(
+                found.elapsedSeconds(),
+                List.copyOf(all.values()),
+                isUnaffected() ? List.of() : found.allocations(),
+                found.problems(),
+                false);
     }
 
     /**

@@ -28,7 +28,7 @@ public record Verdict(
         List<String> reasons) {
 
     /** Returns a copy with another outcome. The given reason comes before the existing reasons. */
-    Verdict overruled(final Outcome other, final String reason) {
+    public Verdict overruled(final Outcome other, final String reason) {
         return new Verdict(key, other, metric, estimate, twin, band, null, joined(List.of(reason), reasons));
     }
 

@@ -87,6 +87,23 @@ class CommitTreeTest {
         assertThat(index).hasContent("the index of the commit being made");
     }
 
+    @Test
+    void shouldGiveAWholeRepositoryWithTheSubmodulesOfThatCommit() throws Exception {
+        final SampleRepository inner =
+                SampleRepository.in(Files.createDirectory(repository.path().resolve("a lib")));
+        repository.git().carryOut("not added", "add", "a lib");
+        final String third = repository.commit("third");
+        repository.git().carryOut("no tag", "tag", "v1");
+        inner.commit("later");
+
+        try (CommitTree tree = CommitTree.checkOut(repository.git(), third, place)) {
+            assertThat(tree.path().resolve(".git")).isDirectory();
+            assertThat(new Git(place).ask("describe", "--tags")).contains("v1\n");
+            assertThat(place.resolve("a lib/first")).exists();
+            assertThat(place.resolve("a lib/later")).doesNotExist();
+        }
+    }
+
     /** Checks out a commit, in a process that simulates a git hook. */
     static final class Hook {
         private Hook() {}

@@ -67,7 +67,7 @@ class ProjectBuilderTest {
         final List<String> command = List.of("cp", jar.toString(), "b.jar");
         final Workplace place = Workplace.at(folder);
 
-        assertThat(BuildStore.onlyJar(place.builder(repository.path(), Recipe.ofJar(command, "b.jar"), told::add)
+        assertThat(BuildStore.onlyJar(place.builder(repository.path(), Recipe.ofJar(command, "b*.jar"), told::add)
                         .commit("HEAD")))
                 .hasSameBinaryContentAs(jar);
         assertThatThrownBy(() -> place.builder(repository.path(), Recipe.ofJar(command, "c.jar"), told::add)

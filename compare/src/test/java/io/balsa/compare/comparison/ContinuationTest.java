@@ -3,6 +3,7 @@ package io.balsa.compare.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
@@ -94,6 +95,17 @@ class ContinuationTest {
         assertThat(first.open(around(1.3, 0, 5))).hasSize(1);
         assertThat(first.open(around(1.3, 0, 6))).isEmpty();
         assertThat(first.open(around(1.055, 0, 6))).hasSize(1);
+    }
+
+    @Test
+    void shouldNotBlameAChangeThatLeavesTheBytesAlone() {
+        final List<ForkRecord> noise = around(1.055, 0, 6);
+        final Continuation same = new Continuation(BEGUN.remarking(List.of(SameBytes.UNAFFECTED)), plan("Log.append"));
+
+        assertThat(same.open(noise)).isEmpty();
+        assertThat(same.completed(judged(noise), noise).verdicts())
+                .extracting(Verdict::outcome)
+                .containsExactly(Outcome.EQUIVALENT);
     }
 
     private static ComparisonRecord judged(final List<ForkRecord> forks) {

@@ -1,6 +1,7 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import io.balsa.compare.verdict.Outcome;
@@ -38,10 +39,9 @@ public final class ComparisonConsole {
         }
         record.remarks()
                 .forEach(remark -> text.append("REMARK: ").append(remark).append('\n'));
-        text.append(arm(record.armB()))
-                .append(" against ")
-                .append(arm(record.armA()))
-                .append('\n');
+        if (!record.armB().environment().commit().equals(Environment.UNKNOWN)) {
+            text.append(arm(record.armB()) + " against " + arm(record.armA()) + "\n");
+        }
         final Summary summary = Summary.of(comparison);
         text.append('\n').append(summary.standing()).append(": ");
         if (summary.standing() != Standing.CANNOT_TELL) { // For CANNOT_TELL, the answer adds nothing.
