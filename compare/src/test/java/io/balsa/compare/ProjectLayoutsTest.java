@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares small projects. Their library allocates a given number of kilobytes, which shows without noise which version has run. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Timeout(600)
 class ProjectLayoutsTest {
     private static final String JMH = """
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>1.37</version></dependency>""";
@@ -225,8 +227,8 @@ class ProjectLayoutsTest {
 
     private void benchmark(final String sources, final String name, final String members) throws IOException {
         write(sources + "/java/demo/" + name + ".java", """
-     package demo; import org.openjdk.jmh.annotations.*;
-     @State(Scope.Thread) public class %s { %s @Benchmark public Object work() throws Exception { Thread.sleep(20); return Library.work(); } }
+     package demo; import org.openjdk.jmh.annotations.*; import static org.openjdk.jmh.infra.Blackhole.*;
+     @State(Scope.Thread) public class %s { %s @Benchmark public Object work() { consumeCPU(2_000_000); return Library.work(); } }
      """.formatted(name, members));
     }
 

@@ -95,6 +95,7 @@ public final class ComparisonDirectory {
     private static Map<String, String> withoutTime(final Map<String, String> settings) {
         final Map<String, String> others = new TreeMap<>(settings);
         others.remove("compare.minutes");
+        others.remove(ComparisonRecord.BY_MAVEN);
         return others;
     }
 

@@ -8,7 +8,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * Decides whether a benchmark has enough forks.
  *
  * <p>Stopping as soon as an ordinary interval gives an answer would multiply the error rate. Two rules are safe, as {@code ErrorRatesTest}
- * checks. The first ignores the position of the interval: it must be at most half as wide as the margin. The second needs a far higher
+ * checks. The first gives up on passing when the interval is at most half as wide as the margin. The second needs a far higher
  * confidence, {@link Question#confidenceToStop}. Ranks of a few pairs cannot reach that confidence, so Student's t must confirm their answer.
  */
 public final class Precision {
@@ -54,7 +54,8 @@ public final class Precision {
         final Estimate estimate = quantity.paired(pairs, question.confidence());
         final double margin = quantity.ask(question).margin();
         final double[] ratios = pairs.logRatios(quantity);
-        return estimate.high() - estimate.low() <= margin / 2
+        // An interval can be narrow by chance. So it ends a pass only when resumed, after a planned number of pairs.
+        return (estimate.high() - estimate.low() <= margin / 2 && (estimate.high() >= margin || question.look() > 1))
                 || Math.max(estimate.high(), bound(ratios, question, 1)) < margin
                 || Math.min(estimate.low(), bound(ratios, question, -1)) > margin;
     }

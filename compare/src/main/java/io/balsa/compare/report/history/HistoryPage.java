@@ -120,7 +120,8 @@ public final class HistoryPage {
         for (final Change change : history.changes()) {
             final HistoryRecord since = history.points().get(change.at()).record();
             marks.add(new Chart.Mark(
-                    change.at() + 0.5, HistoryTables.since(since, change) + " " + HistoryTables.effect(change)));
+                    change.at() + 0.5,
+                    HistoryTables.since(since, change) + " " + HistoryTables.effect(history, change)));
         }
         return new Chart(
                 group,

@@ -53,17 +53,17 @@ public final class HistoryTables {
     /** Returns one table with the changes of all metrics. A change is a clear rise or fall of a metric's value. */
     public static Table changes(final List<MetricHistory> histories) {
         final Table table =
-                new Table("Clear changes", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
+                new Table("Clear changes", "<metric", "<change", "<since", "<day", "before", "after", "<subject");
         for (final MetricHistory history : histories) {
             for (final Change change : history.changes()) {
                 final HistoryRecord since = history.points().get(change.at()).record();
                 table.row(
                         title(history),
+                        level(history, change),
                         since(since, change),
                         day(change.isOfCommit() ? since.committedAt() : since.measuredAt()),
                         Format.digits(change.before()),
                         Format.digits(change.after()),
-                        level(history, change),
                         change.isOfCommit() && change.rangeStart() == null ? since.subject() : "");
             }
         }
@@ -118,23 +118,29 @@ public final class HistoryTables {
 
     /** Returns the size of a change, and whether it is good or bad: {@code +12.3%, worse}. */
     static String level(final MetricHistory history, final Change change) {
-        return effect(change) + ", "
+        return effect(history, change) + ", "
                 + (change.isWorse(history.key().better()) ? "worse" : "better")
                 + (change.rangeStart() == null ? "" : ", caused by one of several commits; bisect them to find it")
                 + (change.isOfCommit() ? "" : ", caused by the code or the machine; compare the commits to see which");
     }
 
     /** Returns the size of a change in percent. If one value is 0 or far smaller than the other, returns their difference instead. */
-    static String effect(final Change change) {
+    static String effect(final MetricHistory history, final Change change) {
         final double ratio = change.logRatio();
         return Math.abs(ratio) < MOST
-                ? Percent.signed(ratio)
-                : (change.after() > change.before() ? "+" : "") + Format.digits(change.after() - change.before());
+                ? Percent.signed(cost(history.key().better(), ratio))
+                : (change.isWorse(history.key().better()) ? "+" : "-")
+                        + Format.digits(Math.abs(change.after() - change.before()));
     }
 
     private static String change(final Point before, final Point point) {
         final double ratio = Math.log(point.figure().value() / before.figure().value());
-        return Double.isFinite(ratio) ? Percent.signed(ratio) : NONE;
+        return Double.isFinite(ratio) ? Percent.signed(cost(point.figure().better(), ratio)) : NONE;
+    }
+
+    /** Converts the change of a rate to that of its time per operation, so that plus always means worse. */
+    private static double cost(final Better better, final double logRatio) {
+        return better == Better.LESS ? logRatio : -logRatio;
     }
 
     private static String day(final String time) {

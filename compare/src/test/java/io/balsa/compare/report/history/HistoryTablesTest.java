@@ -49,12 +49,16 @@ class HistoryTablesTest {
 
         assertThat(HistoryTables.level(history, new Change(3, 100, 80, false)))
                 .isEqualTo("-20.0%, better, caused by the code or the machine; compare the commits to see which");
+        assertThat(HistoryTables.level(of(SampleHistory.THROUGHPUT), new Change(3, 100, 80, false)))
+                .startsWith("+25.0%, worse");
     }
 
     @Test
     void shouldShowADifferenceWhenThereIsNoRatio() {
-        assertThat(HistoryTables.effect(new Change(3, 0, 24, true))).isEqualTo("+24.00");
-        assertThat(HistoryTables.effect(new Change(3, 24, 0, true))).isEqualTo("-24.00");
+        assertThat(HistoryTables.effect(of(SampleHistory.TIME), new Change(3, 0, 24, true)))
+                .isEqualTo("+24.00");
+        assertThat(HistoryTables.effect(of(SampleHistory.TIME), new Change(3, 24, 0, true)))
+                .isEqualTo("-24.00");
         assertThat(new Change(3, 0, 24, true).isWorse(Better.LESS)).isTrue();
     }
 
@@ -63,7 +67,7 @@ class HistoryTablesTest {
         final Table table = HistoryTables.changes(List.of(of(SampleHistory.TIME), of(SampleHistory.ALLOCATED)));
 
         assertThat(table.rows())
-                .extracting(row -> row.cells().get(1))
+                .extracting(row -> row.cells().get(2))
                 .containsExactly(
                         SampleHistory.commit7(SampleHistory.SLOWER), SampleHistory.commit7(SampleHistory.ALLOCATING));
     }
