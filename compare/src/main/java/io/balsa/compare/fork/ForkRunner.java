@@ -100,7 +100,7 @@ public final class ForkRunner {
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        final List<ForkRecord> records = isTimeOver() ? List.of() : runSomehow(contest, block, order);
+        final List<ForkRecord> records = isTimeOver() ? List.of() : runTogetherOrApart(contest, block, order);
         return isTimeOver() ? List.of() : records;
     }
 
@@ -121,7 +121,7 @@ public final class ForkRunner {
         return isTimeOver;
     }
 
-    private List<ForkRecord> runSomehow(final Contest contest, final int block, final int order)
+    private List<ForkRecord> runTogetherOrApart(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
         final Apart known = apart.get(contest.plan());
         if (known != null) {

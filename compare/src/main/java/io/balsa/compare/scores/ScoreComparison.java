@@ -153,7 +153,7 @@ public final class ScoreComparison {
                         file == 0
                                 ? ""
                                 : change(1, Math.exp((first.isTime() ? 1 : -1) * (logs[file] - logs[0])), isRough),
-                        first.run().mode() + (first.isTime() ? ", less" : ", more") + " is better",
+                        first.run().mode(),
                         Format.count(group.size()),
                         Numbers.text(Math.exp(logs[file])) + " " + first.unit());
             }

@@ -111,7 +111,7 @@ class ResultFileTest {
                         "{@threads=8} avgt +0.0% 50",
                         "avgt #2 +0.0% 60",
                         "#2: gc +100.0% 16 B/op 32 B/op",
-                        "+100.0% avgt, less is better 3 62.14 ns/op");
+                        "+100.0% avgt 3 62.14 ns/op");
     }
 
     @Test
