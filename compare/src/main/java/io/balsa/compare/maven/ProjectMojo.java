@@ -70,9 +70,10 @@ public abstract class ProjectMojo extends AbstractMojo {
         try {
             run();
         } catch (final IllegalArgumentException e) {
-            throw new MojoFailureException(withProperties(String.valueOf(e.getMessage())), e);
+            // Maven would append the message of e, with its flags.
+            throw new MojoFailureException(withProperties(String.valueOf(e.getMessage())), e.getCause());
         } catch (final IOException e) {
-            throw new MojoExecutionException(withProperties(String.valueOf(e.getMessage())), e);
+            throw new MojoExecutionException(withProperties(String.valueOf(e.getMessage())), e.getCause());
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted", e);
