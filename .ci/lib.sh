@@ -81,6 +81,13 @@ unpack_reference_etcd() {
   "$place/usr/bin/etcd" --version >/dev/null 2>&1 && PATH=$place/usr/bin:$PATH
 }
 
+# Puts a program of conda-forge on the path, if this machine has micromamba.
+from_conda() {
+  local place=$PWD/target/conda-$1
+  [ -x "$place/bin/$1" ] || timeout 600 micromamba create -q -y -p "$place" -c conda-forge "$1" >/dev/null 2>&1 || return 1
+  PATH=$PATH:$place/bin
+}
+
 install_missing() {
   (find_jdk) 2>/dev/null || install openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless
   command -v mvn >/dev/null || install maven
@@ -98,6 +105,7 @@ install_missing() {
     command -v sshd >/dev/null || { install libwrap0 && unpack openssh-server; } || echo "no sshd: runs on other hosts are not tested"
   fi
   command -v promtool >/dev/null || unpack prometheus || echo "no promtool: the alerts are not tested"
+  command -v gradle >/dev/null || from_conda gradle || echo "no Gradle: comparisons of Gradle projects are not tested"
   find_jdk
   find_maven
 }
