@@ -6,6 +6,10 @@ if [[ ! $VERSUS_CANNOT_TELL =~ ^(fail|warn)$ ]]; then
   echo "::error::cannot-tell: found=$VERSUS_CANNOT_TELL, expected=fail or warn"
   exit 64
 fi
+if [ "${GITHUB_EVENT_NAME:-}" = pull_request_target ]; then
+  echo "::error::event: found=pull_request_target, expected=pull_request; this event compares the base with itself, or gives a fork's code your token"
+  exit 64
+fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

@@ -213,6 +213,8 @@ final class BuildComparison {
                 if (mustDiffer) {
                     SameBytes.refuseChanges(new Commits(root), old, armB, measured);
                 }
+            } else if (mustDiffer && oldJvm.equals(newJvm)) {
+                SameBytes.refuseOldLibrary(new Commits(root), old, armB, measured);
             }
             return work.on(new Pair(suite, armA, armB, benchmarks, remarks));
         }

@@ -143,8 +143,10 @@ public final class CompareVerb implements Callable<Integer> {
         final String there = ".then-" + ProcessHandle.current().pid();
         try {
             final List<String> remarks = new ArrayList<>();
-            final Build then = options.lists ? null : older(place, there, builds, remarks);
+            final Pending older = options.lists ? null : older(place, there, builds, remarks);
+            // The new build comes first, because it may download snapshots that the old one must use, too.
             final Build now = keep(place, here, builds.get(builds.size() - 1));
+            final Build then = older == null ? null : older.build();
             Standing standing = Standing.PASS;
             if (then == null) {
                 comparison.alone(now);
@@ -196,10 +198,7 @@ public final class CompareVerb implements Callable<Integer> {
                 options.base == null && options.baseline == null && options.save == null && !options.lists;
         for (final String word : words) {
             if (builds.size() == (options.baseline == null ? 2 : 1)
-                    || !(needsTwo
-                            || isJar(word)
-                            || (recipe != null && new Commits(root).has(word))
-                            || (recipe == null && builds.isEmpty()))) {
+                    || !(needsTwo || isJar(word) || isRevision(word) || (recipe == null && builds.isEmpty()))) {
                 break;
             }
             CompareOptions.require(
@@ -217,6 +216,11 @@ public final class CompareVerb implements Callable<Integer> {
         return builds;
     }
 
+    /** With {@code --base}, the new build is this work tree, even if a benchmark has the name of a branch. */
+    private boolean isRevision(final String word) {
+        return recipe != null && (options.base == null ? new Commits(root).has(word) : word.equals(Commits.HERE));
+    }
+
     private boolean isJar(final String word) {
         return options.build == null
                 && !options.isMaven
@@ -224,26 +228,33 @@ public final class CompareVerb implements Callable<Integer> {
                 && (word.endsWith(".jar") || new File(word).isFile());
     }
 
-    private @Nullable Build older(
+    /** A build whose name was checked. */
+    @FunctionalInterface
+    private interface Pending {
+        Build build() throws IOException, InterruptedException;
+    }
+
+    private @Nullable Pending older(
             final Workplace place, final String name, final List<String> builds, final List<String> remarks)
-            throws IOException, InterruptedException {
+            throws IOException {
         if (options.baseline != null) {
             final String names = String.join(" or ", place.builds().names());
-            return place.builds()
+            final Build kept = place.builds()
                     .find(options.baseline)
                     .orElseThrow(
                             () -> new IllegalArgumentException("--baseline: no build was kept under this name: found="
                                     + options.baseline + ", expected=" + names + "; keep a build with --save"));
+            return () -> kept;
         }
         if (builds.size() == 1) {
             return null;
         }
         if (builds.get(0).equals(Commits.HERE) || builds.stream().anyMatch(this::isJar)) {
-            return keep(place, name, builds.get(0));
+            return () -> keep(place, name, builds.get(0));
         }
         final Commits.Base base = new Commits(root).base(builds.get(0), builds.get(1));
         remarks.addAll(base.remarks());
-        return builder(place).commit(base);
+        return () -> builder(place).commit(base);
     }
 
     private Build keep(final Workplace place, final String name, final String word)

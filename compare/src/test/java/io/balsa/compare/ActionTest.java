@@ -25,6 +25,7 @@ class ActionTest {
 
     private final List<String> comments = new CopyOnWriteArrayList<>();
     private volatile boolean mayWrite = true;
+    private String event = "pull_request";
 
     @TempDir
     private Path folder;
@@ -52,6 +53,14 @@ class ActionTest {
         assertThat(Files.readString(folder.resolve("log"))).contains("the comment was not written");
     }
 
+    @Test
+    void shouldRefuseTheEventThatChecksOutTheBase() throws Exception {
+        event = "pull_request_target";
+
+        assertThat(run(0, "PASS", "fail")).isEqualTo(64);
+        assertThat(comments).isEmpty();
+    }
+
     private int run(final int code, final String result, final String cannotTell) throws Exception {
         final HttpServer github = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         github.createContext("/repos/a/b/issues/", this::answer);
@@ -62,6 +71,7 @@ class ActionTest {
             return new ProcessBuilder(
                             "env",
                             "no_proxy=*",
+                            "GITHUB_EVENT_NAME=" + event,
                             "GITHUB_API_URL=http://127.0.0.1:"
                                     + github.getAddress().getPort(),
                             "sh",

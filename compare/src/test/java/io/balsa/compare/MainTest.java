@@ -2,6 +2,7 @@ package io.balsa.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.platform.SampleRepository;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,6 +51,15 @@ class MainTest {
         assertThat(run(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(64);
 
         assertThat(said.toString()).startsWith("versus: ").contains(expected);
+    }
+
+    @Test
+    void shouldBuildTheWorkTreeWhenABenchmarkHasTheNameOfABranch() throws Exception {
+        SampleRepository.in(folder).git().carryOut("no branch", "branch", "json");
+
+        run("compare", "--base=HEAD", "json", "--list", "--build=touch built", "--jar=a.jar");
+
+        assertThat(folder.resolve("built")).exists();
     }
 
     @Test

@@ -130,6 +130,9 @@ class ProjectLayoutsTest {
 
         assertThatThrownBy(() -> compare("other"))
                 .hasMessageContainingAll("the same bytes", "lib/src/main/java/demo/Library.java");
+        benchmark("other/src/main", "Other", "int edited;");
+        assertThatThrownBy(() -> compare("other"))
+                .hasMessageContaining("changed=[lib/src/main/java/demo/Library.java]");
         benchmark("lib/src/main", "Other", "");
         assertThatThrownBy(() -> compare(".")).hasMessageContaining("several modules have this benchmark");
     }

@@ -127,6 +127,7 @@ public final class BenchmarkCode {
             final Set<String> code = code(now, "");
             final Set<Path> folders =
                     code.stream().map(now.homes::get).filter(Files::isDirectory).collect(Collectors.toSet());
+            final List<String> hidden = new ArrayList<>();
             for (final Map.Entry<String, Path> home : now.homes.entrySet()) {
                 final String file = home.getKey();
                 if (code.contains(file)
@@ -137,7 +138,14 @@ public final class BenchmarkCode {
                                 : !then.homes.containsKey(file))) {
                     out.putNextEntry(new JarEntry(file));
                     out.write(now.read(file));
+                    if (isChangedHelper(then, now, file)) {
+                        hidden.add(file);
+                    }
                 }
+            }
+            if (!hidden.isEmpty()) {
+                remarks.add("these classes count as code of the benchmarks, so their changes were not measured: "
+                        + String.join(", ", hidden));
             }
             final Set<String> lent = used(now, code);
             lent.removeIf(then.homes::containsKey);
@@ -148,8 +156,18 @@ public final class BenchmarkCode {
         }
     }
 
+    private static boolean isChangedHelper(final ClassFiles then, final ClassFiles now, final String file)
+            throws IOException {
+        return file.endsWith(".class")
+                && !file.startsWith("org/openjdk/jmh/")
+                && !GENERATED.matcher(file).matches()
+                && then.homes.containsKey(file)
+                && !Arrays.equals(then.read(file), now.read(file))
+                && now.texts(file).stream().noneMatch(ANNOTATION.asMatchPredicate());
+    }
+
     /** Returns the class files of the benchmarks whose names have this end. The search starts at the classes that JMH has generated. */
-    private static Set<String> code(final ClassFiles files, final String end) throws IOException {
+    static Set<String> code(final ClassFiles files, final String end) throws IOException {
         final Set<String> code = generated(files, end);
         grow(files, code, file -> GENERATED.matcher(file).matches());
         final Set<Path> folders =

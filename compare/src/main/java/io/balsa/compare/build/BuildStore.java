@@ -10,8 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,8 @@ public final class BuildStore {
     private static final Attributes.Name COMMIT = new Attributes.Name("Versus-Commit");
     private static final Attributes.Name DIRTY = new Attributes.Name("Versus-Dirty");
     private static final Attributes.Name COPIES = new Attributes.Name("Versus-Copies");
+    private static final Attributes.Name ORIGINS = new Attributes.Name("Versus-Origins");
+    private static final String OF_COMMIT = "[0-9a-f]{40,64}(-[0-9a-f]+)?";
 
     private final Path folder;
 
@@ -76,7 +82,7 @@ public final class BuildStore {
             throws IOException {
         final Path copies = Files.createDirectories(folder.resolve(name + "-" + System.nanoTime()));
         final List<String> entries = new ArrayList<>();
-        final Map<Path, Path> places = new HashMap<>();
+        final Map<Path, Path> places = new LinkedHashMap<>();
         final StringBuilder text = new StringBuilder();
         for (final BenchmarkModule module : modules) {
             final List<Path> classPath = complete(module.classPath());
@@ -100,6 +106,11 @@ public final class BuildStore {
         final Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", entries));
+        attributes.put(
+                ORIGINS,
+                places.keySet().stream()
+                        .map(origin -> origin.toUri().toString())
+                        .collect(Collectors.joining(" ")));
         attributes.put(LABEL, label);
         attributes.put(COMMIT, commit);
         attributes.put(DIRTY, Boolean.toString(dirty));
@@ -135,6 +146,40 @@ public final class BuildStore {
                 Boolean.parseBoolean(attributes.getValue(DIRTY))));
     }
 
+    /** Returns a build and marks it as used; empty if a dependency has changed or is gone, such as a snapshot in Maven's repository. */
+    Optional<Build> reuse(final String name) throws IOException {
+        final Path jar = jarOf(name);
+        final Attributes attributes = Files.isRegularFile(jar) ? attributes(jar) : new Attributes();
+        if (!attributes.containsKey(ORIGINS)) {
+            return Optional.empty();
+        }
+        final String[] origins = attributes.getValue(ORIGINS).split(" ", -1);
+        final String[] entries = attributes.getValue(Attributes.Name.CLASS_PATH).split(" ", -1);
+        for (int i = 0; i < origins.length; i++) {
+            final Path origin = Path.of(jar.toUri().resolve(origins[i]));
+            final Path kept = Path.of(jar.toUri().resolve(entries[i]));
+            if (Files.notExists(kept) || (Files.isRegularFile(origin) && Files.mismatch(origin, kept) >= 0)) {
+                return Optional.empty();
+            }
+        }
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
+        return find(name);
+    }
+
+    /** Deletes the builds of commits, except this number of the most recently used ones. */
+    void limitCommits(final int most) throws IOException {
+        for (final String name : allNames().stream()
+                .filter(one -> one.matches(OF_COMMIT))
+                .sorted(Comparator.comparingLong(one -> -jarOf(one).toFile().lastModified()))
+                .skip(most)
+                .toList()) {
+            // A user may save a build under the hash of a commit. Its label is then its name.
+            if (find(name).filter(build -> !name.equals(build.label())).isPresent()) {
+                remove(name);
+            }
+        }
+    }
+
     /** Returns the original jar of a build that consists of one jar. Unlike {@link Build#jar}, it can be copied elsewhere. */
     public static Path onlyJar(final Build build) throws IOException {
         final String copies = attributes(build.jar()).getValue(COPIES);
@@ -144,6 +189,12 @@ public final class BuildStore {
 
     /** Returns the names of all builds that were named by a user. */
     public List<String> names() throws IOException {
+        return allNames().stream()
+                .filter(name -> !name.startsWith(".") && !name.matches(OF_COMMIT))
+                .toList();
+    }
+
+    private List<String> allNames() throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -151,7 +202,6 @@ public final class BuildStore {
             return files.map(file -> file.getFileName().toString())
                     .filter(file -> file.endsWith(".jar"))
                     .map(file -> file.substring(0, file.length() - ".jar".length()))
-                    .filter(name -> !name.startsWith(".") && !name.matches("[0-9a-f]{40}(-[0-9a-f]+)?"))
                     .sorted()
                     .toList();
         }
@@ -171,9 +221,9 @@ public final class BuildStore {
     }
 
     private @Nullable Path copiesOf(final String name) throws IOException {
-        return Files.isRegularFile(jarOf(name))
-                ? folder.resolve(attributes(jarOf(name)).getValue(COPIES))
-                : null;
+        final String copies =
+                Files.isRegularFile(jarOf(name)) ? attributes(jarOf(name)).getValue(COPIES) : null;
+        return copies == null ? null : folder.resolve(copies);
     }
 
     static Attributes attributes(final Path jar) throws IOException {

@@ -9,8 +9,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The files on a class path. */
@@ -21,6 +23,9 @@ final class ClassFiles implements AutoCloseable {
     /** The first element of the class path that contains each file. */
     final Map<String, Path> homes = new TreeMap<>();
 
+    /** The name and checksum of each file, including those that an earlier element hides. */
+    final Set<Map.Entry<String, Long>> versions = new HashSet<>();
+
     private final URLClassLoader loader;
 
     ClassFiles(final List<BenchmarkModule> modules) throws IOException {
@@ -30,7 +35,10 @@ final class ClassFiles implements AutoCloseable {
                 .distinct()
                 .toList())) {
             urls.add(element.toUri().toURL());
-            BuildDigest.checksums(element).keySet().forEach(name -> homes.putIfAbsent(name, element));
+            BuildDigest.checksums(element).forEach((name, sum) -> {
+                homes.putIfAbsent(name, element);
+                versions.add(Map.entry(name, sum));
+            });
         }
         loader = new URLClassLoader(urls.toArray(URL[]::new), null);
     }

@@ -13,6 +13,8 @@ import java.util.function.Consumer;
  * <p>Threading: one thread.
  */
 public final class ProjectBuilder {
+    private static final int KEPT_COMMITS = 20;
+
     private final Path root;
     private final Git git;
     private final BuildStore store;
@@ -52,7 +54,7 @@ public final class ProjectBuilder {
     }
 
     /**
-     * Returns the build of a commit. Compiles the commit only if there is no saved build of it with the same recipe.
+     * Returns the build of a commit. Compiles the commit only if there is no saved build of it with the same recipe and dependencies.
      *
      * @param revision a branch, tag or commit
      */
@@ -65,7 +67,7 @@ public final class ProjectBuilder {
         final String commit = base.commit();
         final String label = base.label();
         final String name = commit + recipe.suffix();
-        final Optional<Build> kept = store.find(name);
+        final Optional<Build> kept = store.reuse(name);
         if (kept.isPresent()) {
             return new Build(kept.get().jar(), label, commit, false);
         }
@@ -75,9 +77,10 @@ public final class ProjectBuilder {
         Files.createDirectories(trees);
         try (CommitTree tree =
                 CommitTree.checkOut(git, commit, trees.toAbsolutePath().resolve(commit))) {
-            if (store.find(name).isPresent()) {
+            if (store.reuse(name).isPresent()) {
                 return commit(base); // Another process has built this commit in the meantime.
             }
+            store.limitCommits(KEPT_COMMITS - 1);
             final Path project = tree.path()
                     .resolve(top.toRealPath().relativize(root.toRealPath()).toString());
             // A project of benchmarks may be newer than its library.

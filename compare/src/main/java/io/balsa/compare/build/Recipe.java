@@ -124,9 +124,9 @@ public final class Recipe {
         });
     }
 
-    /** Returns a suffix for the name of a build. Recipes that can build different code have different suffixes. */
+    /** Returns a suffix for the name of a build. Recipes and JDKs that can build different code have different suffixes. */
     String suffix() {
-        return "-" + Integer.toHexString(choices.hashCode());
+        return "-" + Integer.toHexString(Objects.hash(choices, System.getProperty("java.vm.version")));
     }
 
     /** Builds a project, and returns its modules. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds builds that lack their change, for example because they take the library from a repository. Their comparison would always pass. */
@@ -38,18 +39,50 @@ public final class SameBytes {
             final List<String> lost = new ArrayList<>();
             for (final String file : repository.changes(then, now)) {
                 final boolean isLost = SOURCE.matcher(file).matches()
-                        ? isAllSame || isSame(old, files, file.replaceFirst("\\w+$", "class"))
+                        ? isAllSame || isSame(old, files, classOf(file))
                         : file.contains("resources/") && isSame(old, files, file);
-                if (isLost && lost.size() < TOLD_FILES) {
+                if (isLost) {
                     lost.add(file);
                 }
             }
-            if (!lost.isEmpty()) {
-                throw new IOException("both builds have the same bytes, although their sources differ: old="
-                        + then.commit7() + ", new=" + now.commit7() + ", changed=" + lost
-                        + "; make the benchmarks depend on the version that these sources build, not on a released or installed one."
-                        + " If only comments or unmeasured code changed, use --allow-identical");
+            refuse(then, now, lost);
+        }
+    }
+
+    /**
+     * Refuses changed sources of a measured library if no class has changed, apart from the benchmarks. An edited benchmark or a time stamp makes
+     * two builds differ, even if both contain the same released library.
+     */
+    public static void refuseOldLibrary(
+            final Commits repository, final Arm then, final Arm now, final List<BenchmarkModule> measured)
+            throws IOException {
+        try (ClassFiles files = new ClassFiles(measured);
+                ClassFiles old = new ClassFiles(BenchmarkModule.of(then.jar()))) {
+            final Set<String> benchmarks = BenchmarkCode.code(files, "");
+            final boolean isOld = files.versions.stream()
+                    .filter(file -> file.getKey().endsWith(".class") && !benchmarks.contains(file.getKey()))
+                    .allMatch(old.versions::contains);
+            if (isOld) {
+                refuse(
+                        then,
+                        now,
+                        repository.changes(then, now).stream()
+                                .filter(SOURCE.asMatchPredicate())
+                                .filter(source -> find(files, classOf(source))
+                                        .filter(file -> !benchmarks.contains(file))
+                                        .isPresent())
+                                .toList());
             }
+        }
+    }
+
+    private static void refuse(final Arm then, final Arm now, final List<String> lost) throws IOException {
+        if (!lost.isEmpty()) {
+            throw new IOException("both builds have the same bytes, although their sources differ: old="
+                    + then.commit7() + ", new=" + now.commit7() + ", changed="
+                    + lost.stream().limit(TOLD_FILES).toList()
+                    + "; make the benchmarks depend on the version that these sources build, not on a released or installed one."
+                    + " If only comments or unmeasured code changed, use --allow-identical");
         }
     }
 
@@ -62,9 +95,17 @@ public final class SameBytes {
 
     /** Returns whether both builds have the same file for a source path. They may differ in a benchmark that the new arm lends to the old one. */
     private static boolean isSame(final ClassFiles then, final ClassFiles now, final String path) throws IOException {
-        final Optional<String> file = now.homes.keySet().stream()
+        final Optional<String> file = find(now, path);
+        return file.isPresent() && Arrays.equals(then.read(file.get()), now.read(file.get()));
+    }
+
+    private static Optional<String> find(final ClassFiles files, final String path) {
+        return files.homes.keySet().stream()
                 .filter(name -> ("/" + path).endsWith("/" + name))
                 .findFirst();
-        return file.isPresent() && Arrays.equals(then.read(file.get()), now.read(file.get()));
+    }
+
+    private static String classOf(final String source) {
+        return source.replaceFirst("\\w+$", "class");
     }
 }

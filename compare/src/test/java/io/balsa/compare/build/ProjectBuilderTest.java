@@ -8,8 +8,11 @@ import io.balsa.compare.platform.SampleRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,40 @@ class ProjectBuilderTest {
         assertThat(List.of(plain.jar(), profile.jar(), property.jar())).doesNotHaveDuplicates();
         assertThat(told).hasSize(3);
         assertThat(store.names()).as("names that a user gave").isEmpty();
+    }
+
+    @Test
+    void shouldBuildACommitAgainWhenASnapshotHasChanged() throws Exception {
+        final Path snapshot = Files.copy(ForkHelpers.jar(), folder.resolve("a library-SNAPSHOT.jar"));
+        final Recipe recipe =
+                Recipe.ofMaven(List.of("sh", "-c", MAVEN.replace("pwd", "echo \"$0\""), snapshot.toString()), "1");
+        final ProjectBuilder builder =
+                new ProjectBuilder(repository.path(), store, folder.resolve("trees"), recipe, told::add);
+        builder.commit("HEAD");
+        builder.commit("HEAD");
+        new JarOutputStream(Files.newOutputStream(snapshot), new Manifest()).close();
+
+        assertThat(BuildStore.onlyJar(builder.commit("HEAD"))).hasSameBinaryContentAs(snapshot);
+        assertThat(told).hasSize(2);
+    }
+
+    @Test
+    void shouldKeepNamedBuildsAndTheTwentyCommitsThatWereUsedLast() throws Exception {
+        final List<Path> classes = List.of(Files.createDirectory(folder.resolve("classes")));
+        final String named = "a".repeat(40);
+        final List<Path> jars = new ArrayList<>(
+                List.of(store.keep(named, classes, named, "", false).jar(), build().jar()));
+        for (int i = 0; i < 19; i++) {
+            jars.add(store.keep("%040x".formatted(i), classes, "", "", false).jar());
+        }
+        for (int i = 0; i < jars.size(); i++) {
+            Files.setLastModifiedTime(jars.get(i), FileTime.fromMillis(1000L * i));
+        }
+
+        build();
+        build("-Pother");
+
+        assertThat(jars).filteredOn(Files::notExists).containsExactly(jars.get(2));
     }
 
     @Test
