@@ -8,14 +8,11 @@ import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.SoloRun;
 import io.balsa.compare.build.BenchmarkCode;
-import io.balsa.compare.build.Commits;
-import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.fork.Arm;
-import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.platform.ScratchFolder;
@@ -80,9 +77,6 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(names = "--new-benchmarks", description = "Run the benchmarks of B against the library of A, too.")
     private boolean sharesBenchmarks;
-
-    @Option(names = "--allow-identical", description = "Accept changed sources that give the same bytes.")
-    private boolean allowsIdentical;
 
     @Option(
             names = "--flames",
@@ -154,9 +148,6 @@ final class CompareCommand implements Callable<Integer> {
             final List<String> remarks = new ArrayList<>();
             final Arm old = older(comparisons, revisionB, remarks);
             final Arm armB = comparisons.builder().build("B", revisionB);
-            if (!allowsIdentical) {
-                SameBytes.refuseOldLibrary(new Commits(home), old, armB, BenchmarkModule.of(armB.jar()));
-            }
             final Arm armA = sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
             final SideBySide.Found found =
                     comparisons.ofBenchmarks(Comparisons.words("ab", armA, armB), armA, armB, remarks);

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,7 +28,6 @@ public final class MavenRun {
             "versus.exclude",
             "versus.list",
             "versus.flames",
-            "versus.allowIdentical",
             "versus.newBenchmarks");
 
     /** With only these properties, the whole profile is measured. */
@@ -79,9 +77,7 @@ public final class MavenRun {
         final List<String> words =
                 new ArrayList<>(verb.isEmpty() ? List.of(OF_RUN.containsAll(given) ? "run" : "compare") : verb);
         for (final String name : given) {
-            words.add("--"
-                    + name.replace("versus.", "").replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT) + "="
-                    + properties.getProperty(name));
+            words.add("--" + name.replace("versus.", "").replace("newB", "new-b") + "=" + properties.getProperty(name));
         }
         return words;
     }

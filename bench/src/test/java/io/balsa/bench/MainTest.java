@@ -57,7 +57,6 @@ class MainTest {
         "save=a;baseline=, run --save=a",
         "base=main;minutes=2, compare --base=main --minutes=2",
         "baseline=a;benchmarks=x\"|y, compare --baseline=a --benchmarks=x\"|y",
-        "base=v1;versus.allowIdentical=true, compare --base=v1 --allow-identical=true",
         "base=v1;versus.newBenchmarks=true, compare --base=v1 --new-benchmarks=true"
     })
     void shouldTurnMavensPropertiesIntoOptions(final String given, final String expected) throws IOException {
