@@ -4,8 +4,10 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EventBatch;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends events to the clients of this node. A client asks for the events that follow the last event it has received. It
@@ -21,7 +23,8 @@ final class EventSender {
     private final SessionEvents events;
     private final EgressRing egress;
     private final int maxAnswerLength;
-    private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
+    /** Null until a client asks. Most groups of a host never have events. */
+    private @Nullable Long2ObjectHashMap<Request> requestBySession;
     /** Requests whose answer may be ready now. */
     private final ArrayDeque<Request> due = new ArrayDeque<>(0);
 
@@ -45,6 +48,9 @@ final class EventSender {
      * connections, only the request of the newest connection (the highest id) is kept.
      */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
+        if (requestBySession == null) {
+            requestBySession = new Long2ObjectHashMap<>();
+        }
         Request request = requestBySession.get(sessionId);
         if (request == null) {
             request = new Request(sessionId);
@@ -61,7 +67,7 @@ final class EventSender {
 
     /** Called when a session has a new event or has ended. */
     void onChanged(final long sessionId) {
-        final Request request = requestBySession.get(sessionId);
+        final Request request = requestBySession == null ? null : requestBySession.get(sessionId);
         if (request != null) {
             addDue(request);
         }
@@ -69,12 +75,14 @@ final class EventSender {
 
     /** Called after a snapshot has replaced all sessions and events. */
     void onRestored() {
-        requestBySession.values().forEach(this::addDue);
+        if (requestBySession != null) {
+            requestBySession.values().forEach(this::addDue);
+        }
     }
 
     /** Returns the number of open sessions whose clients have asked for events. */
     int requestCount() {
-        return requestBySession.size();
+        return requestBySession == null ? 0 : requestBySession.size();
     }
 
     /** Returns whether {@link #run} has a request to check. */
@@ -119,7 +127,7 @@ final class EventSender {
             request.isWaiting = false;
         }
         if (!isOpen) {
-            requestBySession.remove(request.sessionId);
+            Objects.requireNonNull(requestBySession).remove(request.sessionId);
         }
         return true;
     }

@@ -139,9 +139,9 @@ class TcpHandshakeTest {
     @Test
     void shouldUseItsNewestVersionWhenTheOtherSupportsNewerOnes() {
         final RawPeer peer = opened(RawPeer.connect(node1));
-        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(1, 9));
+        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(1, 99));
 
-        peer.send(HandshakeMessages.withVersion(hello, 9));
+        peer.send(HandshakeMessages.withVersion(hello, 99));
         peer.awaitAnswer(node1);
 
         assertThat(peer.isWelcomed()).isTrue();
@@ -166,15 +166,15 @@ class TcpHandshakeTest {
     @Test
     void shouldRejectANodeWithoutACommonVersionAndNameBoth() {
         final RawPeer peer = opened(RawPeer.connect(node1));
-        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(9, 10));
+        final byte[] hello = RawPeer.hello(2, 1, 1, new ProtocolVersions(99, 100));
 
-        peer.send(HandshakeMessages.withVersion(hello, 9));
+        peer.send(HandshakeMessages.withVersion(hello, 99));
         peer.awaitAnswer(node1);
 
         assertThat(peer.isRefused()).isTrue();
         assertThat(peer.refusal())
                 .contains(
-                        "node 2 supports versions=9 to 10",
+                        "node 2 supports versions=99 to 100",
                         "node 1 supports versions=1 to " + ProtocolVersions.SPOKEN.newest(),
                         "without peer.version");
         TcpNode.await("the end of the connection", peer::isEnded, node1);
@@ -329,7 +329,7 @@ class TcpHandshakeTest {
             final TcpNode node2 = opened(new TcpNode(2, settings, new RecordingHandler(), other.address(1)));
             opened(other.awaitConnection(node2)).send("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
             opened(other.awaitAndWelcome(node2, 3));
-            opened(other.awaitAndWelcome(node2, 1, 9));
+            opened(other.awaitAndWelcome(node2, 1, 99));
             opened(other.awaitConnection(node2)).close();
             opened(other.awaitConnection(node2)).reset();
             opened(other.awaitConnection(node2)).send(RawPeer.hello(1, 2, 1));
@@ -337,7 +337,7 @@ class TcpHandshakeTest {
 
             TcpNode.await("a connection", () -> node2.transport().isConnected(1), node2);
             assertThat(node2.count(NetworkCounter.BAD_HANDSHAKES)).isEqualTo(4);
-            assertThat(log.linesWith("a version that was not offered: version=9"))
+            assertThat(log.linesWith("a version that was not offered: version=99"))
                     .hasSize(1);
             assertThat(log.linesWith("another node answered: nodeId=3")).hasSize(1);
         }
