@@ -1,8 +1,6 @@
 package io.balsa.client;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +16,4 @@ public record ServedGroup(
         StatusSource status,
         SessionGuard guard,
         IntPredicate isMember,
-        @Nullable Loop loop) {
-    /** The thread that owns the replica. It may hang, so the port never waits for it. */
-    public interface Loop {
-        /** Returns whether this thread also runs the port. */
-        boolean runsPort();
-
-        /** Repeats a question on this thread until its answer is not null, or the result is cancelled. */
-        <T> CompletableFuture<T> ask(Supplier<@Nullable T> question);
-    }
-}
+        @Nullable ReplicaLoop loop) {}

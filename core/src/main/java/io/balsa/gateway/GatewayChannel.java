@@ -1,6 +1,6 @@
 package io.balsa.gateway;
 
-import io.balsa.client.ServedGroup;
+import io.balsa.client.ReplicaLoop;
 import io.balsa.link.ReceiveBuffer;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +83,7 @@ final class GatewayChannel {
 
     /** Asks the group's loop a question for the current request, unless that is done. Returns null until the answer is there. */
     <T> @Nullable T ask(final Class<T> type, final Supplier<@Nullable T> question) {
-        final ServedGroup.Loop loop = group().served().loop();
+        final ReplicaLoop loop = group().served().loop();
         if (loop == null) {
             return question.get();
         }

@@ -1,6 +1,7 @@
 package io.balsa.gateway;
 
 import io.balsa.client.IngressRing;
+import io.balsa.client.ReplicaLoop;
 import io.balsa.client.ServedGroup;
 import io.balsa.client.SessionGuard;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class GatewayGroup {
     }
 
     boolean isOnOtherLoop() {
-        final ServedGroup.Loop loop = served.loop();
+        final ReplicaLoop loop = served.loop();
         return loop != null && !loop.runsPort();
     }
 

@@ -1,6 +1,6 @@
 package io.balsa.node.host;
 
-import io.balsa.client.ServedGroup;
+import io.balsa.client.ReplicaLoop;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the first loop asks, and the replicas' loop answers.
  */
-final class PortQuestions implements ServedGroup.Loop {
+final class PortQuestions implements ReplicaLoop {
     private record Question<T>(Supplier<@Nullable T> source, CompletableFuture<T> result) {
         boolean tryAnswer() {
             final T answer = source.get();
