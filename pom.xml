@@ -31,6 +31,7 @@
 
   <modules>
     <!-- Maven builds two modules at a time, see .mvn/maven.config. Those that take longest are first. -->
+    <module>consensus</module>
     <module>core</module>
     <module>compare</module>
     <module>bench</module>
@@ -156,6 +157,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-core</artifactId>
@@ -613,7 +619,7 @@
                     <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                     <sourceDirectory>${project.build.testSourceDirectory}</sourceDirectory>
                     <sourceDirectory>${project.basedir}/src/fixtures/java</sourceDirectory>
-                    <sourceDirectory>${shared.test.sources}</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/src/test/shared</sourceDirectory>
                     <sourceDirectory>${quiet.test.sources}</sourceDirectory>
                   </sourceDirectories>
                   <violationSeverity>warning</violationSeverity>

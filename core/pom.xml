@@ -11,7 +11,7 @@
 
   <artifactId>balsa-core</artifactId>
   <name>Balsa Core</name>
-  <description>The library: consensus, log, snapshots, transport, client, node, and a key-value store on top.</description>
+  <description>The library around balsa-consensus: log, snapshots, transport, client, node, and a key-value store on top.</description>
 
   <properties>
     <sbe.source>${project.basedir}/src/main/sbe</sbe.source>
@@ -20,6 +20,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-consensus</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
@@ -34,7 +38,7 @@
       <artifactId>picocli</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The same, for its JSON output. The scenario runner, a test, uses it too. -->
+    <!-- The same, for its JSON output. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -161,6 +165,8 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../simulator/src/fixtures/java</source>
+                <source>${project.basedir}/../consensus/src/fixtures/java</source>
+                <source>${project.basedir}/../consensus/src/test/shared</source>
               </sources>
             </configuration>
           </execution>
@@ -274,21 +280,6 @@
             <include>io/balsa/codec/sbe/client/ClusterOperation.java</include>
             <include>io/balsa/codec/sbe/client/NodeRole.java</include>
             <include>io/balsa/codec/sbe/client/SyncMode.java</include>
-            <include>io/balsa/consensus/InvariantViolation.java</include>
-            <include>io/balsa/consensus/Origin*.java</include>
-            <include>io/balsa/consensus/Raft.java</include>
-            <include>io/balsa/consensus/RaftConfig.java</include>
-            <include>io/balsa/consensus/RaftOutput.java</include>
-            <include>io/balsa/consensus/RaftStatus.java</include>
-            <include>io/balsa/consensus/RecoveredState.java</include>
-            <include>io/balsa/consensus/Refusal.java</include>
-            <include>io/balsa/consensus/Rest.java</include>
-            <include>io/balsa/consensus/Role.java</include>
-            <include>io/balsa/consensus/SnapshotVerdict.java</include>
-            <include>io/balsa/consensus/Stamps.java</include>
-            <include>io/balsa/consensus/Taken.java</include>
-            <include>io/balsa/consensus/TermTable.java</include>
-            <include>io/balsa/consensus/membership/Membership*.java</include>
             <include>io/balsa/disk/FileDisk.java</include>
             <include>io/balsa/disk/StorageException.java</include>
             <include>io/balsa/kv/KvChange.java</include>

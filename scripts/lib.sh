@@ -183,17 +183,17 @@ build_store() {
     case $argument in --etcd | etcd.*=*) STORE_JAR=$gateway ;; esac
   done
   case $STORE_JAR in
-    etcd/*) build "$STORE_JAR" core etcd ;;
-    *) build "$STORE_JAR" core ;;
+    etcd/*) build "$STORE_JAR" consensus core etcd ;;
+    *) build "$STORE_JAR" consensus core ;;
   esac
 }
 
 # are_tests_stale MODULE: returns whether a source file that the tests of the module need has changed since they were compiled.
 are_tests_stale() {
-  local list=$BALSA_HOME/$1/target/test-classpath.txt newer
+  local list=$BALSA_HOME/$1/target/test-classpath.txt newer sources=("$BALSA_HOME"/{pom.xml,consensus/{pom.xml,src}})
   [ -f "$list" ] || return 0
-  newer=$(find "$BALSA_HOME/pom.xml" "$BALSA_HOME"/{core,"$1"}/{pom.xml,src} "$BALSA_HOME/simulator/src/fixtures" \
-    -newer "$list" 2>/dev/null | head -n 1)
+  [ "$1" = consensus ] || sources+=("$BALSA_HOME"/{core,"$1"}/{pom.xml,src})
+  newer=$(find "${sources[@]}" -newer "$list" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
 

@@ -72,10 +72,11 @@
             <configuration>
               <sources>
                 <source>src/fixtures/java</source>
+                <source>${project.basedir}/../consensus/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>
-          <!-- The helpers of the tests of core. -->
+          <!-- The helpers of the tests of core and consensus. -->
           <execution>
             <id>test-helpers</id>
             <goals>
@@ -85,6 +86,7 @@
               <sources>
                 <source>${shared.test.sources}</source>
                 <source>${project.basedir}/../core/src/test/java/io/balsa/testing</source>
+                <source>${project.basedir}/../consensus/src/test/shared/io/balsa/testing</source>
               </sources>
             </configuration>
           </execution>

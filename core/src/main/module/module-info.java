@@ -7,6 +7,7 @@
 // Agrona is an automatic module: it has no module-info, but its manifest sets the module name.
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 module io.balsa.core {
+    requires transitive io.balsa.consensus;
     requires transitive org.agrona;
     requires java.management;
     requires jdk.management;
@@ -37,11 +38,6 @@ module io.balsa.core {
     exports io.balsa.kv.history;
     uses io.balsa.kv.EtcdFormats;
     uses io.balsa.kv.KvGateway;
-
-    // The algorithm alone
-    exports io.balsa.consensus;
-    exports io.balsa.consensus.membership;
-    exports io.balsa.consensus.progress;
 
     // These packages contain a few types that the API uses for node settings, node status and backups.
     exports io.balsa.disk;

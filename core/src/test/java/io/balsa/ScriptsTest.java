@@ -62,12 +62,12 @@ class ScriptsTest {
                 Files.copy(script, home.resolve("scripts").resolve(script.getFileName()));
             }
         }
-        for (final String module : List.of("compare", "core", "simulator", "bench")) {
+        for (final String module : List.of("compare", "consensus", "core", "simulator", "bench")) {
             Files.createDirectories(home.resolve(module).resolve("target"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), "");
         }
         Files.writeString(home.resolve("pom.xml"), "");
-        Files.writeString(home.resolve("core/target/test-classpath.txt"), "classes of the tests");
+        Files.writeString(home.resolve("consensus/target/test-classpath.txt"), "classes of the tests");
         Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes of the tests");
         Files.write(home.resolve("core/target/balsa.jar"), WHOLE);
         Files.write(home.resolve("bench/target/benchmarks.jar"), WHOLE);
@@ -120,13 +120,13 @@ class ScriptsTest {
     @CsvSource({
         "counters, simulator/src/test",
         "simulate, simulator/src/main",
-        "explore, core/src/test",
-        "scenario, core/src/test"
+        "explore, consensus/src/test",
+        "scenario, consensus/src/test"
     })
     void shouldPrintHelpWithoutCompilingTheTests(final String script, final String sources)
             throws IOException, InterruptedException {
         final Path home = checkout("home");
-        Files.delete(home.resolve("core/target/test-classpath.txt"));
+        Files.delete(home.resolve("consensus/target/test-classpath.txt"));
         Files.delete(home.resolve("simulator/target/test-classpath.txt"));
         final Path help = Path.of(sources, "resources", "help", script + ".txt");
         Files.createDirectories(home.resolve(help).getParent());
@@ -163,7 +163,7 @@ class ScriptsTest {
     void shouldNotReportAFailedBuildWhenItIsInterrupted(final String script) throws IOException, InterruptedException {
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/balsa.jar"));
-        Files.delete(home.resolve("core/target/test-classpath.txt"));
+        Files.delete(home.resolve("consensus/target/test-classpath.txt"));
         Files.delete(home.resolve("simulator/target/test-classpath.txt"));
         program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || exit 130");
 

@@ -34,7 +34,7 @@ public final class PeerModules {
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED = List.of("core", "etcd", "rocksdb", "compare", "bench");
+    private static final List<String> NEEDED = List.of("consensus", "core", "etcd", "rocksdb", "compare", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;

@@ -34,7 +34,7 @@ final class MutantHunt {
 
     private static final String LOG_BUGS = "log/";
 
-    private final Path core;
+    private final Path home;
     private final Path table;
     private final PrintStream out;
     private final List<FaultPlan> plans;
@@ -48,27 +48,27 @@ final class MutantHunt {
     /**
      * Prepares a search for planted bugs.
      *
-     * @param core folder of the module whose sources are copied and patched
+     * @param home the checkout whose sources are copied and patched
      * @param plans plans for the search, used in turn
      * @param nodes number of nodes in the clusters; 0 lets the seed decide
      * @param afresh whether to search even if a run is known that finds the bug
      */
     MutantHunt(
-            final Path core,
+            final Path home,
             final PrintStream out,
             final List<FaultPlan> plans,
             final int nodes,
             final long mostRuns,
             final boolean afresh,
             final Watchdog watchdog) {
-        this.core = core;
+        this.home = home;
         this.out = out;
         this.plans = plans;
         this.mostRuns = mostRuns;
         this.nodes = nodes;
         this.afresh = afresh;
         this.watchdog = watchdog;
-        table = tableOf(core);
+        table = tableOf(home);
     }
 
     /** Searches for the bugs in a list with commas, or for all of them; returns whether each was found. */
@@ -86,9 +86,9 @@ final class MutantHunt {
         final SortedMap<String, FoundBug> known = FoundBug.read(table);
         boolean all = true;
         out.println(FoundBug.title());
-        for (final String bug : only == null ? names(core) : List.of(only.split(",", -1))) {
+        for (final String bug : only == null ? names(home) : List.of(only.split(",", -1))) {
             final FoundBug before = known.get(bug);
-            final FoundBug found = hunt(new Mutant(patchOf(core, bug), core.resolve("src/main/java")), before);
+            final FoundBug found = hunt(new Mutant(patchOf(home, bug), sourcesOf(home)), before);
             if (found == null) {
                 out.println(bug + ": NOT FOUND in runs=" + mostRuns);
                 all = false;
@@ -124,16 +124,21 @@ final class MutantHunt {
     }
 
     /** Returns the names of all bugs, including those of the shared log that have a row in the table. */
-    static List<String> names(final Path core) throws IOException {
+    static List<String> names(final Path home) throws IOException {
         final Stream<String> ofLog =
-                FoundBug.read(tableOf(core)).keySet().stream().filter(bug -> bug.startsWith(LOG_BUGS));
-        return Stream.concat(namesIn(directoryOf(core)).stream(), ofLog)
+                FoundBug.read(tableOf(home)).keySet().stream().filter(bug -> bug.startsWith(LOG_BUGS));
+        return Stream.concat(namesIn(directoryOf(home)).stream(), ofLog)
                 .sorted()
                 .toList();
     }
 
-    static Path patchOf(final Path core, final String bug) {
-        return Mutant.patchOf(core, bug.startsWith(LOG_BUGS) ? bug : "nodes/" + bug);
+    /** Returns the folders with the source files that a patch may change. */
+    static Path[] sourcesOf(final Path home) {
+        return new Path[] {home.resolve("consensus/src/main/java"), home.resolve("core/src/main/java")};
+    }
+
+    static Path patchOf(final Path home, final String bug) {
+        return Mutant.patchOf(home, bug.startsWith(LOG_BUGS) ? bug : "nodes/" + bug);
     }
 
     /** Returns the names of the bugs with patches in a folder. */
@@ -147,12 +152,12 @@ final class MutantHunt {
         }
     }
 
-    static Path directoryOf(final Path core) {
-        return core.resolveSibling("simulator/src/test/mutations/nodes");
+    static Path directoryOf(final Path home) {
+        return home.resolve("simulator/src/test/mutations/nodes");
     }
 
-    static Path tableOf(final Path core) {
-        return directoryOf(core).resolve("found.txt");
+    static Path tableOf(final Path home) {
+        return directoryOf(home).resolve("found.txt");
     }
 
     private @Nullable FoundBug hunt(final Mutant mutant, final @Nullable FoundBug before)

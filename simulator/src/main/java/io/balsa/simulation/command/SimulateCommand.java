@@ -353,8 +353,8 @@ public final class SimulateCommand {
     private int huntMutants() throws IOException, ReflectiveOperationException {
         final long most = seedCount == Long.MAX_VALUE ? MutantHunt.MOST_RUNS : seedCount * plans.size();
         try {
-            final Path core = Path.of(System.getProperty("balsa.core", "core"));
-            return new MutantHunt(core, out, plans, nodes, most, afresh, watchdog).run(mutation) ? 0 : 1;
+            final Path home = Path.of(System.getProperty("balsa.home", "."));
+            return new MutantHunt(home, out, plans, nodes, most, afresh, watchdog).run(mutation) ? 0 : 1;
         } catch (final IllegalArgumentException e) {
             return refuse(e.getMessage());
         }

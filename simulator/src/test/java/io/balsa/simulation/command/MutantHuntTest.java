@@ -31,15 +31,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each planted bug compiles with the current sources, and there is a known run that finds it. */
 @ExtendWith(QuietNodes.class)
 class MutantHuntTest {
-    private static final Path CORE = Path.of("../core");
-    private static final Path SOURCES = CORE.resolve("src/main/java");
+    private static final Path HOME = Path.of("..");
+    private static final Path[] SOURCES = MutantHunt.sourcesOf(HOME);
     private static final String QUICKLY_FOUND = "ack-before-sync";
 
     @TempDir
     private Path work;
 
     static List<String> bugs() throws IOException {
-        return MutantHunt.names(CORE);
+        return MutantHunt.names(HOME);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class MutantHuntTest {
 
         assertThat(mutated).isNotEmpty();
         mutated.forEach(
-                (file, content) -> assertThat(SOURCES.resolve(file)).content().isNotEqualTo(content));
+                (file, content) -> assertThat(Mutant.find(file, SOURCES)).content().isNotEqualTo(content));
     }
 
     @Thorough
@@ -60,12 +60,12 @@ class MutantHuntTest {
     }
 
     private static Path patchOf(final String bug) {
-        return MutantHunt.patchOf(CORE, bug);
+        return MutantHunt.patchOf(HOME, bug);
     }
 
     @Test
     void shouldHaveAKnownRunForEachBug() throws IOException {
-        final SortedMap<String, FoundBug> table = FoundBug.read(MutantHunt.tableOf(CORE));
+        final SortedMap<String, FoundBug> table = FoundBug.read(MutantHunt.tableOf(HOME));
 
         final Set<String> explored = new TreeSet<>();
         table.forEach((bug, found) -> {
@@ -78,14 +78,14 @@ class MutantHuntTest {
         assertThat(table.keySet()).containsExactlyElementsOf(bugs());
         assertThat(table).hasSizeGreaterThanOrEqualTo(25);
         assertThat(table.values()).allSatisfy(found -> assertThat(found.seed()).isPositive());
-        assertThat(explored).containsExactlyElementsOf(MutantHunt.namesIn(CORE.resolve("src/test/mutations")));
+        assertThat(explored).containsExactlyElementsOf(MutantHunt.namesIn(HOME.resolve("consensus/src/test/mutations")));
     }
 
     /** {@code scripts/simulate --mutations} checks the whole table. */
     @Test
     void shouldFindABugAgainWithTheKnownRun() throws Exception {
         final FoundBug known =
-                Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(CORE)).get(QUICKLY_FOUND));
+                Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(HOME)).get(QUICKLY_FOUND));
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         final boolean found = newHunt(out).run(QUICKLY_FOUND);
@@ -98,7 +98,7 @@ class MutantHuntTest {
     @Test
     void shouldFailWhenTheRunHasAViolationWithoutTheBug() throws Exception {
         final FoundBug known =
-                Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(CORE)).get(QUICKLY_FOUND));
+                Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(HOME)).get(QUICKLY_FOUND));
         final RunResult violated =
                 new RunResult(new SimViolation("liveness", "no leader"), 0, 0, 0, 0, 0, 0, new Effects());
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -115,7 +115,7 @@ class MutantHuntTest {
     /** Returns a hunt that tries only the known runs. */
     private static MutantHunt newHunt(final ByteArrayOutputStream out) {
         return new MutantHunt(
-                CORE, new PrintStream(out, true, StandardCharsets.UTF_8), FaultPlan.all(), 0, 0, false, new Watchdog());
+                HOME, new PrintStream(out, true, StandardCharsets.UTF_8), FaultPlan.all(), 0, 0, false, new Watchdog());
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The explorer must find planted bugs. Only then is a result without violations meaningful. */
 class MutationTest {
-    private static final Path CORE = Path.of("../core");
+    private static final Path HOME = Path.of("..");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final int MAX_STATES = 2_000_000;
 
@@ -80,7 +80,7 @@ class MutationTest {
 
     private static void find(final String mutation, final String plan, final int length, final String property)
             throws Exception {
-        final Mutant mutant = new Mutant(Mutant.patchOf(CORE, mutation), SOURCES);
+        final Mutant mutant = new Mutant(Mutant.patchOf(HOME, mutation), SOURCES);
 
         final String report = (String) mutant.load(Probe.class.getName())
                 .getMethod("explore", String.class, int.class)

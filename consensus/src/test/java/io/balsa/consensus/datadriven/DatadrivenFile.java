@@ -1,9 +1,10 @@
 package io.balsa.consensus.datadriven;
 
 import io.balsa.consensus.datadriven.DatadrivenCase.Argument;
-import io.balsa.kv.tools.SettingsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,16 @@ public record DatadrivenFile(String name, List<DatadrivenCase> cases) {
     public static DatadrivenFile read(final Path path) {
         try {
             final String name = path.getFileName().toString();
-            return parse(name, SettingsFile.text(path));
+            return parse(name, decode(Files.readAllBytes(path)));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot be read: file=" + path + ", reason=" + e, e);
         }
+    }
+
+    /** Decodes UTF-8, or UTF-16 with a byte order mark. Such a mark begins with a byte that UTF-8 never uses. */
+    private static String decode(final byte[] bytes) {
+        final boolean isUtf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+        return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
 
     /** @throws IllegalArgumentException if a line is invalid or the file has no case; the message names the line or the file */
@@ -75,7 +82,7 @@ public record DatadrivenFile(String name, List<DatadrivenCase> cases) {
                 throw new IllegalArgumentException(otherwise + ", found=the end of the file");
             }
             final String line = lines[next++];
-            if (!SettingsFile.isReadable(line)) {
+            if (line.contains("\uFFFD") || line.contains("\0")) {
                 throw new IllegalArgumentException(
                         "not saved as UTF-8: position=" + name + ":" + next + "; have the editor save it as UTF-8");
             }

@@ -109,10 +109,10 @@ public final class ExplorerCommand {
         final List<String> rest = new ArrayList<>(List.of(arguments));
         final int at = rest.indexOf("--mutation");
         rest.subList(at, at + 2).clear();
-        final Path core = Path.of(System.getProperty("balsa.core", "core"));
+        final Path home = Path.of(System.getProperty("balsa.home", "."));
         final Mutant mutant;
         try {
-            mutant = new Mutant(Mutant.patchOf(core, mutation), core.resolve("src/main/java"));
+            mutant = new Mutant(Mutant.patchOf(home, mutation), home.resolve("consensus/src/main/java"));
         } catch (final IllegalArgumentException e) {
             System.err.println("explore: " + e.getMessage() + "; see scripts/explore --help");
             return 2;

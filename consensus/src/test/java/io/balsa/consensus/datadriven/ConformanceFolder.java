@@ -55,7 +55,7 @@ public final class ConformanceFolder {
     private static Path repositoryRoot() {
         final Path start = Path.of("").toAbsolutePath();
         for (Path folder = start; folder != null; folder = folder.getParent()) {
-            if (Files.exists(folder.resolve("core/pom.xml"))) {
+            if (Files.exists(folder.resolve("consensus/pom.xml"))) {
                 return folder;
             }
         }
