@@ -176,7 +176,7 @@ stage_allocation() {
 }
 
 stage_javadoc() {
-  need_build && maven -q -pl core javadoc:javadoc
+  need_build && maven -q -pl consensus,core jar:jar javadoc:javadoc
 }
 
 # The package runs without a JDK.

@@ -156,7 +156,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- The classes that applications use. -->
+      <!-- The classes that applications use. The Javadoc of core includes them, too. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
@@ -167,21 +167,8 @@
             <additionalOption>--source-path '${project.build.sourceDirectory}'</additionalOption>
           </additionalOptions>
           <sourceFileIncludes>
-            <include>io/balsa/consensus/InvariantViolation.java</include>
-            <include>io/balsa/consensus/Origin*.java</include>
-            <include>io/balsa/consensus/Raft.java</include>
-            <include>io/balsa/consensus/RaftConfig.java</include>
-            <include>io/balsa/consensus/RaftOutput.java</include>
-            <include>io/balsa/consensus/RaftStatus.java</include>
-            <include>io/balsa/consensus/RecoveredState.java</include>
-            <include>io/balsa/consensus/Refusal.java</include>
-            <include>io/balsa/consensus/Rest.java</include>
-            <include>io/balsa/consensus/Role.java</include>
-            <include>io/balsa/consensus/SnapshotVerdict.java</include>
-            <include>io/balsa/consensus/Stamps.java</include>
-            <include>io/balsa/consensus/Taken.java</include>
-            <include>io/balsa/consensus/TermTable.java</include>
-            <include>io/balsa/consensus/membership/Membership*.java</include>
+            <include>io/balsa/consensus/*.java</include>
+            <include>io/balsa/consensus/membership/*.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>
@@ -202,4 +189,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>bench</id>
+      <!-- The performance suite needs only the plain jar. -->
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution><id>sources</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

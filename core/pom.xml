@@ -14,6 +14,7 @@
   <description>The library around balsa-consensus: log, snapshots, transport, client, node, and a key-value store on top.</description>
 
   <properties>
+    <consensus.sources>${project.basedir}/../consensus/src/main/java</consensus.sources>
     <sbe.source>${project.basedir}/src/main/sbe</sbe.source>
     <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
     <sbe.stamp>${project.build.directory}/sbe.stamp</sbe.stamp>
@@ -239,8 +240,10 @@
           <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
           <!-- The pages "Use" would also list @hidden classes. -->
           <use>false</use>
+          <!-- With the classes of balsa-consensus, so that links to them work wherever these pages are. -->
+          <sourcepath>${project.build.sourceDirectory}${path.separator}${sbe.output}${path.separator}${consensus.sources}</sourcepath>
           <additionalOptions>
-            <additionalOption>--source-path '${project.basedir}/src/main/javadoc${path.separator}${project.basedir}/src/main/java${path.separator}${sbe.output}'</additionalOption>
+            <additionalOption>--source-path '${project.basedir}/src/main/javadoc${path.separator}${project.basedir}/src/main/java${path.separator}${sbe.output}${path.separator}${consensus.sources}'</additionalOption>
           </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/backup/ArchiveBackup.java</include>
@@ -280,6 +283,8 @@
             <include>io/balsa/codec/sbe/client/ClusterOperation.java</include>
             <include>io/balsa/codec/sbe/client/NodeRole.java</include>
             <include>io/balsa/codec/sbe/client/SyncMode.java</include>
+            <include>io/balsa/consensus/*.java</include>
+            <include>io/balsa/consensus/membership/*.java</include>
             <include>io/balsa/disk/FileDisk.java</include>
             <include>io/balsa/disk/StorageException.java</include>
             <include>io/balsa/kv/KvChange.java</include>

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -164,6 +165,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void shouldAlsoCheckTheConsensusModule() {
+        assertThat(BALSA.contain("io.balsa.consensus.Raft")).isTrue();
+    }
+
+    @Test
     void shouldHaveARuleForEachPackage() {
         check(classes()
                 .that()
@@ -257,7 +263,20 @@ class ArchitectureTest {
                         tree("consensus"), "java.lang", "org.jspecify.annotations")
                 .or(describe("primitive", type -> type.getBaseComponentType().isPrimitive()));
 
-        check(noClasses().that().resideInAPackage(tree("consensus")).should().dependOnClassesThat(not(language)));
+        check(noClasses()
+                .that()
+                .resideInAPackage(tree("consensus"))
+                .and()
+                .resideOutsideOfPackage(tree("consensus.raw"))
+                .should()
+                .dependOnClassesThat(not(language).or(resideInAPackage(tree("consensus.raw")))));
+        // This front may allocate.
+        check(noClasses()
+                .that()
+                .resideInAPackage(tree("consensus.raw"))
+                .should()
+                .dependOnClassesThat(
+                        not(language.or(resideInAnyPackage("java.util", "java.util.function", "java.util.stream")))));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.balsa.consensus.Raft;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
@@ -29,22 +30,40 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Uses the library on the module path. All other tests use the class path, and so cannot find a mistake in the descriptor. */
 class ModuleTest {
     private static final String NAME = "io.balsa.core";
+    private static final String CONSENSUS = "io.balsa.consensus";
+
+    /** The flag that docs/build/embedding.md names for modules. */
+    private static final String OPENS = "--add-opens=java.base/jdk.internal.misc=org.agrona";
+
     private static final String CLASSES = pathOf(RaftNode.class);
 
     @TempDir
     private static Path folder;
 
-    /** Tests run before the build creates the jar. */
+    /** Tests run before the build creates the jar of core, and in {@code mvn test} also that of consensus. */
     @BeforeAll
-    static void createJar() throws IOException {
+    static void createJars() throws IOException {
+        Files.createDirectory(jars());
+        final Path consensus = Path.of(pathOf(Raft.class));
+        if (Files.isDirectory(consensus)) {
+            createJar(CONSENSUS, "../consensus", consensus);
+        } else {
+            Files.copy(consensus, jarOf(CONSENSUS));
+        }
+        createJar(NAME, ".", Path.of(CLASSES));
+    }
+
+    private static void createJar(final String name, final String project, final Path classes) throws IOException {
         // The path of the checkout may contain a colon, which would separate two paths.
-        final Path linked = Files.createSymbolicLink(folder.resolve("classes"), Path.of(CLASSES));
-        final String descriptor = folder.resolve("descriptor").toString();
+        final Path linked = Files.createSymbolicLink(folder.resolve(name + "-classes"), classes);
+        final String descriptor = folder.resolve(name + "-descriptor").toString();
         final String libraries = pathOf(
                 DirectBuffer.class,
                 Nullable.class,
@@ -55,13 +74,55 @@ class ModuleTest {
         tool(
                 "javac",
                 "-p",
-                libraries,
+                jars() + File.pathSeparator + libraries,
                 "--patch-module",
-                NAME + "=" + linked,
+                name + "=" + linked,
                 "-d",
                 descriptor,
-                "src/main/module/module-info.java");
-        tool("jar", "-c0f", jar().toString(), "-C", descriptor, "module-info.class", "-C", CLASSES, "io");
+                project + "/src/main/module/module-info.java");
+        tool(
+                "jar",
+                "-c0f",
+                jarOf(name).toString(),
+                "-C",
+                descriptor,
+                "module-info.class",
+                "-C",
+                classes.toString(),
+                "io");
+    }
+
+    @Test
+    void shouldRunConsensusWithNoLibraryAndNoFlag(@TempDir final Path program) throws Exception {
+        final Path descriptor =
+                Files.writeString(program.resolve("module-info.java"), "module alone { requires io.balsa.consensus; }");
+        final Path main = Files.writeString(program.resolve("Main.java"), """
+                package io.balsa.example;
+
+                public class Main {
+                    public static void main(String[] arguments) {
+                        var cluster = new EmbeddedCore(3);
+                        cluster.elect().propose("light");
+                        cluster.run();
+                        System.out.println(cluster.node(3).applied());
+                    }
+                }
+                """);
+        final String classes = program.resolve("classes").toString();
+        final String module = jarOf(CONSENSUS).toString();
+        tool(
+                "javac",
+                "-p",
+                module,
+                "-d",
+                classes,
+                descriptor.toString(),
+                main.toString(),
+                "../consensus/src/test/java/io/balsa/example/EmbeddedCore.java");
+
+        final String said = java("-p", classes + File.pathSeparator + module, "-m", "alone/io.balsa.example.Main");
+
+        assertThat(said).contains("light");
     }
 
     @Test
@@ -75,11 +136,12 @@ class ModuleTest {
                     public static void main(String[] ports) {
                         var self = new io.balsa.node.Member(1, "127.0.0.1", Integer.parseInt(ports[0]), Integer.parseInt(ports[1]));
                         System.out.println("sum=" + ReplicatedCounter.add(self, java.nio.file.Path.of("data"), 5));
+                        System.out.println(io.balsa.consensus.Role.LEADER);
                     }
                 }
                 """);
         final String classes = folder.resolve("counter").toString();
-        final String modules = jar() + File.pathSeparator + pathOf(DirectBuffer.class);
+        final String modules = jars() + File.pathSeparator + pathOf(DirectBuffer.class);
         tool(
                 "javac",
                 "-p",
@@ -91,6 +153,7 @@ class ModuleTest {
                 "src/test/java/io/balsa/example/ReplicatedCounter.java");
 
         final String said = java(
+                OPENS,
                 "-p",
                 classes + File.pathSeparator + modules,
                 "-m",
@@ -98,29 +161,51 @@ class ModuleTest {
                 Integer.toString(Ports.free()),
                 Integer.toString(Ports.free()));
 
-        assertThat(said).contains("sum=5");
+        assertThat(said).contains("sum=5", "LEADER");
     }
 
     @Test
     void shouldRunTheCommandLineWhenPicocliIsAdded() throws Exception {
-        final String modules = jar() + File.pathSeparator + pathOf(DirectBuffer.class, CommandLine.class);
+        final String modules = jars() + File.pathSeparator + pathOf(DirectBuffer.class, CommandLine.class);
 
-        final String said =
-                java("-p", modules, "--add-modules", "info.picocli", "-m", NAME + "/io.balsa.kv.KvServer", "--help");
+        final String said = java(
+                OPENS, "-p", modules, "--add-modules", "info.picocli", "-m", NAME + "/io.balsa.kv.KvServer", "--help");
 
         assertThat(said).contains("--node-id");
     }
 
     /** The released method {@code RaftStatus.progressAt} needs the one package without pages. */
-    @Test
-    void shouldExportOnlyThePackagesThatTheJavadocDescribes() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"../consensus, io.balsa.consensus", "., io.balsa.consensus io.balsa.core"})
+    void shouldExportOnlyThePackagesThatTheJavadocDescribes(final Path project, final String modules)
+            throws IOException {
         final Stream<String> described = Pattern.compile("<include>(io/balsa/.+)/[^/]+\\.java</include>")
-                .matcher(Files.readString(Path.of("pom.xml")))
+                .matcher(Files.readString(project.resolve("pom.xml")))
                 .results()
                 .map(include -> include.group(1).replace('/', '.'));
+        final Stream<String> exported = Stream.of(modules.split(" "))
+                .flatMap(name -> descriptor(name).exports().stream())
+                .filter(export -> !export.isQualified())
+                .map(ModuleDescriptor.Exports::source);
 
-        assertThat(descriptor().exports().stream().map(ModuleDescriptor.Exports::source))
+        assertThat(exported)
                 .hasSameElementsAs(Stream.concat(described, Stream.of("io.balsa.consensus.progress"))
+                        .toList());
+    }
+
+    @Thorough
+    @Test
+    void shouldExportEachPackageOfConsensusThatCoreUses() {
+        final Stream<String> used = Pattern.compile("-> (io\\.balsa\\.consensus\\S*)")
+                .matcher(
+                        tool("jdeps", "-verbose:package", Path.of(CLASSES, "io").toString()))
+                .results()
+                .map(dependency -> dependency.group(1));
+
+        assertThat(used)
+                .isNotEmpty()
+                .isSubsetOf(descriptor(CONSENSUS).exports().stream()
+                        .map(ModuleDescriptor.Exports::source)
                         .toList());
     }
 
@@ -133,16 +218,20 @@ class ModuleTest {
                 "--ignore-missing-deps",
                 Path.of(CLASSES, "io").toString());
 
-        assertThat(descriptor().requires().stream().map(ModuleDescriptor.Requires::name))
+        assertThat(descriptor(NAME).requires().stream().map(ModuleDescriptor.Requires::name))
                 .containsAll(used.lines().map(String::strip).toList());
     }
 
-    private static ModuleDescriptor descriptor() {
-        return ModuleFinder.of(jar()).find(NAME).orElseThrow().descriptor();
+    private static ModuleDescriptor descriptor(final String name) {
+        return ModuleFinder.of(jars()).find(name).orElseThrow().descriptor();
     }
 
-    private static Path jar() {
-        return folder.resolve("balsa-core.jar");
+    private static Path jars() {
+        return folder.resolve("jars");
+    }
+
+    private static Path jarOf(final String module) {
+        return jars().resolve(module + ".jar");
     }
 
     /** Returns the jars or folders that contain the classes. */
@@ -162,12 +251,10 @@ class ModuleTest {
         return said.toString();
     }
 
-    /** Runs a JVM with the flag that docs/build/embedding.md names for modules, and returns its output. */
+    /** Runs a JVM, and returns its output. */
     private static String java(final String... arguments) throws Exception {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--add-opens=java.base/jdk.internal.misc=org.agrona"));
+        final List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
         final Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())

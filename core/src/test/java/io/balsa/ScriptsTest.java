@@ -159,6 +159,27 @@ class ScriptsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "cluster, consensus, true",
+        "log, consensus, true",
+        "bench, consensus, true",
+        "simulate, consensus, true",
+        "simulate, core, true",
+        "explore, consensus, true",
+        "explore, core, false"
+    })
+    void shouldBuildAgainOnlyWhenAModuleThatItNeedsHasChanged(
+            final String script, final String module, final boolean builds) throws IOException, InterruptedException {
+        final Path home = checkout("home");
+        final Path sources = Files.createDirectories(home.resolve(module).resolve("src/main"));
+        Files.setLastModifiedTime(sources, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
+
+        final String output = run(home, script).output();
+
+        assertThat(output.contains("\nbuilds")).as(output).isEqualTo(builds);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"cluster", "simulate"})
     void shouldNotReportAFailedBuildWhenItIsInterrupted(final String script) throws IOException, InterruptedException {
         final Path home = checkout("home");

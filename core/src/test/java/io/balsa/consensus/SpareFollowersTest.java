@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Node 1 leads. */
+/** Node 1 leads. The test is in this package to use {@link ScriptedRaft}. */
 class SpareFollowersTest {
     private static final long HOLD_NS = 10_000_000;
     private static final long COMMIT_NS = 300_000;

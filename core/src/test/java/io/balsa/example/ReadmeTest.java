@@ -80,7 +80,8 @@ class ReadmeTest {
             Path folder = null;
             while (names.find()) {
                 if (names.group(2) != null) {
-                    final String module = names.group(1) == null ? "core" : names.group(2);
+                    final String library = names.group(2).startsWith("consensus") ? "consensus" : "core";
+                    final String module = names.group(1) == null ? library : names.group(2);
                     folder = ROOT.resolve(
                             module + "/src/main/java/io/balsa/" + names.group(2).replace('.', '/'));
                 } else if (folder != null) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientConfig;
+import io.balsa.consensus.Raft;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
@@ -208,7 +209,7 @@ class HostToolsTest {
     @Test
     void shouldNeedJacksonOnlyForABackupWithJsonOutput() throws Exception {
         final List<URL> libraries = new ArrayList<>();
-        for (final Class<?> type : List.of(BackupProgram.class, CommandLine.class, DirectBuffer.class)) {
+        for (final Class<?> type : List.of(BackupProgram.class, Raft.class, CommandLine.class, DirectBuffer.class)) {
             libraries.add(type.getProtectionDomain().getCodeSource().getLocation());
         }
         try (TestHosts hosts = start("old", 1, config -> config);

@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,8 @@ class MutantHuntTest {
         final Map<String, String> mutated = Mutant.patched(patchOf(bug), SOURCES);
 
         assertThat(mutated).isNotEmpty();
-        mutated.forEach(
-                (file, content) -> assertThat(Mutant.find(file, SOURCES)).content().isNotEqualTo(content));
+        mutated.forEach((file, content) ->
+                assertThat(Mutant.find(file, SOURCES)).content().isNotEqualTo(content));
     }
 
     @Thorough
@@ -57,6 +58,18 @@ class MutantHuntTest {
     @MethodSource("bugs")
     void shouldCompileEachBug(final String bug) {
         assertThatCode(() -> new Mutant(patchOf(bug), SOURCES)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldApplyAPatchThatChangesBothModules(@TempDir final Path folder) throws IOException {
+        final String ofLog = Files.readString(patchOf("log/vote-not-forced"));
+        final Path patch = Files.writeString(
+                folder.resolve("both.patch"),
+                Files.readString(patchOf("half-is-a-majority")) + ofLog.substring(ofLog.indexOf("--- ")));
+
+        assertThat(Mutant.patched(patch, SOURCES).keySet())
+                .anyMatch(file -> file.startsWith("io/balsa/consensus/"))
+                .anyMatch(file -> file.startsWith("io/balsa/log/"));
     }
 
     private static Path patchOf(final String bug) {
@@ -78,7 +91,8 @@ class MutantHuntTest {
         assertThat(table.keySet()).containsExactlyElementsOf(bugs());
         assertThat(table).hasSizeGreaterThanOrEqualTo(25);
         assertThat(table.values()).allSatisfy(found -> assertThat(found.seed()).isPositive());
-        assertThat(explored).containsExactlyElementsOf(MutantHunt.namesIn(HOME.resolve("consensus/src/test/mutations")));
+        assertThat(explored)
+                .containsExactlyElementsOf(MutantHunt.namesIn(HOME.resolve("consensus/src/test/mutations")));
     }
 
     /** {@code scripts/simulate --mutations} checks the whole table. */

@@ -3,6 +3,7 @@ package io.balsa.kv.tools.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.Raft;
 import io.balsa.kv.ClusterCommand;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.testing.ChildJvm;
@@ -56,7 +57,8 @@ class PackagedClusterTest {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {
             out.setLevel(Deflater.NO_COMPRESSION);
-            for (final Class<?> type : List.of(ClusterCommand.class, DirectBuffer.class, CommandLine.class)) {
+            for (final Class<?> type :
+                    List.of(ClusterCommand.class, Raft.class, DirectBuffer.class, CommandLine.class)) {
                 final Path source = Path.of(
                         type.getProtectionDomain().getCodeSource().getLocation().toURI());
                 if (Files.isDirectory(source)) {
