@@ -11,5 +11,6 @@ module io.balsa.consensus {
     exports io.balsa.consensus;
     exports io.balsa.consensus.membership;
     exports io.balsa.consensus.progress;
+    exports io.balsa.consensus.raw;
     exports io.balsa.consensus.quorum to io.balsa.core;
 }

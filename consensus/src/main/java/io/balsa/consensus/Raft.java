@@ -208,6 +208,24 @@ public class Raft {
     }
 
     /**
+     * Gives one member its own {@link RaftConfig#maxInflightAppends}, for example because it is far away. The limit holds whenever this node
+     * leads, until the member is removed or {@link #configure} changes a limit of appends in flight.
+     *
+     * @param maxAppends at least 1
+     * @return false if the node is not a member
+     */
+    public boolean limitInflightAppends(final int peerId, final int maxAppends) {
+        if (maxAppends < 1) {
+            throw new IllegalArgumentException("maxAppends must be at least 1: found=" + maxAppends);
+        }
+        final int slot = tracker.slotOf(peerId);
+        if (slot >= 0) {
+            tracker.limitInflightAppends(slot, maxAppends);
+        }
+        return slot >= 0;
+    }
+
+    /**
      * Enables or disables "group commit", which here means that a commit needs a majority, and also copies of the entry in two zones.
      *
      * <p>While only one zone has running voters, nothing is committed. The same holds if all voters of the other zones have lost entries.

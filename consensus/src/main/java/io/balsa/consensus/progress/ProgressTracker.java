@@ -77,11 +77,22 @@ public final class ProgressTracker {
 
     /** Changes the limits for all members. */
     public void configure(final int newMaxInflightAppends, final long newMaxInflightBytes) {
+        if (newMaxInflightAppends == maxInflightAppends && newMaxInflightBytes == maxInflightBytes) {
+            return;
+        }
         maxInflightAppends = newMaxInflightAppends;
         maxInflightBytes = newMaxInflightBytes;
         for (final Progress progress : progressBySlot) {
             progress.configure(newMaxInflightAppends, newMaxInflightBytes);
         }
+    }
+
+    /** Changes the limit of messages for the member in a slot. */
+    public void limitInflightAppends(final int slot, final int maxAppends) {
+        if (progressBySlot.length == 0) {
+            reset(0);
+        }
+        progressBySlot[slot].configure(maxAppends, maxInflightBytes);
     }
 
     /** Enables or disables "group commit", which here means that a commit needs voters in two zones, in addition to a majority. */

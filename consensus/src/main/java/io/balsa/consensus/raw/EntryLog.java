@@ -1,0 +1,121 @@
+package io.balsa.consensus.raw;
+
+import io.balsa.consensus.RaftStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The payloads of the core's log. Durable entries are in the {@link Storage}, and the <em>unstable</em> ones after them are here.
+ *
+ * <pre>
+ *   ... storage ...|... being written ...|... for the next Ready ...|
+ *            persistedIndex          issuedIndex                lastIndex
+ * </pre>
+ */
+final class EntryLog {
+    private static final long MAX_APPLY_BYTES = 4 << 20;
+
+    private final Storage storage;
+    private final RaftStatus status;
+    private final EntryList unstable;
+    private long issuedIndex;
+    private @Nullable Snapshot unissuedSnapshot;
+
+    EntryLog(final Storage storage, final RaftStatus status) {
+        this.storage = storage;
+        this.status = status;
+        issuedIndex = status.lastIndex();
+        unstable = new EntryList(issuedIndex + 1);
+    }
+
+    static IllegalStateException broken(final String problem) {
+        return new IllegalStateException(problem + "; test the storage with StorageContract");
+    }
+
+    /** Adds an entry that the core has accepted, in place of all entries from its index on. */
+    void put(final Entry entry) {
+        unstable.put(entry);
+        issuedIndex = Math.min(issuedIndex, entry.index() - 1);
+    }
+
+    void replaceWith(final Snapshot snapshot) {
+        unissuedSnapshot = snapshot;
+        issuedIndex = snapshot.index();
+        unstable.reset(issuedIndex + 1);
+    }
+
+    @Nullable
+    Snapshot issueSnapshot() {
+        final Snapshot snapshot = unissuedSnapshot;
+        unissuedSnapshot = null;
+        return snapshot;
+    }
+
+    List<Entry> issueEntries() {
+        final long fromIndex = issuedIndex + 1;
+        issuedIndex = unstable.lastIndex();
+        return fromIndex > issuedIndex ? List.of() : unstable.copy(fromIndex, issuedIndex + 1, Long.MAX_VALUE);
+    }
+
+    void releasePersisted() {
+        unstable.removeUpTo(status.persistedIndex());
+    }
+
+    /** Returns the first entries of a range, or none if another thread has just deleted them. */
+    List<Entry> read(final long fromIndex, final long lastIndex, final long maxBytes) {
+        if (fromIndex >= unstable.firstIndex()) {
+            return unstable.copy(fromIndex, lastIndex + 1, maxBytes);
+        }
+        final long untilIndex = Math.min(lastIndex + 1, unstable.firstIndex());
+        final List<Entry> entries = storage.entries(fromIndex, untilIndex, maxBytes);
+        if (entries.isEmpty() ? fromIndex >= storage.firstIndex() : entries.size() > untilIndex - fromIndex) {
+            throw broken("the storage returned a wrong number of entries: count=" + entries.size() + ", fromIndex="
+                    + fromIndex + ", untilIndexExclusive=" + untilIndex);
+        }
+        long index = fromIndex;
+        for (final Entry entry : entries) {
+            if (entry.index() != index || entry.term() != status.termAt(index)) {
+                throw broken("the storage returned a wrong entry: found=" + entry + ", index=" + index + ", term="
+                        + status.termAt(index));
+            }
+            index++;
+        }
+        return entries;
+    }
+
+    List<Entry> readToApply(final long fromIndex, final long lastIndex) {
+        final List<Entry> entries = read(fromIndex, lastIndex, MAX_APPLY_BYTES);
+        if (entries.isEmpty()) {
+            throw deletedTooEarly(fromIndex - 1);
+        }
+        return entries;
+    }
+
+    /** Returns the index of the last entry that the owner has deleted. */
+    long compactedIndex(final long deliveredIndex) {
+        final long index = storage.firstIndex() - 1;
+        if (index > deliveredIndex) {
+            throw deletedTooEarly(deliveredIndex);
+        }
+        return index;
+    }
+
+    private IllegalStateException deletedTooEarly(final long deliveredIndex) {
+        return new IllegalStateException(
+                "the storage has deleted entries that are not applied: firstIndex=" + storage.firstIndex()
+                        + ", appliedIndex<=" + deliveredIndex + "; compact only up to the last applied entry");
+    }
+
+    @Nullable
+    Snapshot snapshot(final long minIndex) {
+        final Snapshot snapshot = storage.snapshot(minIndex);
+        if (snapshot == null || snapshot.index() < minIndex) {
+            return null;
+        }
+        if (snapshot.index() > status.commitIndex() || snapshot.term() != status.termAt(snapshot.index())) {
+            throw broken("the stored snapshot does not end at a committed entry: found=" + snapshot + ", commitIndex="
+                    + status.commitIndex());
+        }
+        return snapshot;
+    }
+}

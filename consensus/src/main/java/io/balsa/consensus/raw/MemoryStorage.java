@@ -1,0 +1,135 @@
+package io.balsa.consensus.raw;
+
+import io.balsa.consensus.membership.Membership;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A storage in memory, for tests, or as the cache of a log on disk. It keeps all entries until {@link #compact}.
+ *
+ * <p>Threading: thread-safe. Errors: an {@link IllegalArgumentException} for an index out of range.
+ */
+public final class MemoryStorage implements Storage {
+    private final Membership firstMembers;
+    private final EntryList log = new EntryList(1);
+    private long baseTerm;
+    private HardState hardState = HardState.EMPTY;
+    private @Nullable Snapshot snapshot;
+
+    /** Creates an empty storage. All nodes of a group need the same first members, also the nodes that join later. */
+    public MemoryStorage(final Membership firstMembers) {
+        this.firstMembers = firstMembers;
+    }
+
+    /** Stores the snapshot, the entries and the hard state of a batch. */
+    public synchronized void save(final Ready ready) {
+        if (ready.snapshot() != null) {
+            applySnapshot(ready.snapshot());
+        }
+        append(ready.entries());
+        if (ready.hardState() != null) {
+            setHardState(ready.hardState());
+        }
+    }
+
+    /** Stores the hard state. */
+    public synchronized void setHardState(final HardState state) {
+        hardState = state;
+    }
+
+    /** Stores consecutive entries. They replace all entries from the index of the first one on. */
+    public synchronized void append(final List<Entry> entries) {
+        long minIndex = appliedIndex() + 1;
+        long maxIndex = log.lastIndex() + 1;
+        for (final Entry entry : entries) {
+            checkRange("an entry does not continue the log", entry.index(), minIndex, maxIndex);
+            minIndex = entry.index() + 1;
+            maxIndex = minIndex;
+        }
+        entries.forEach(log::put);
+    }
+
+    /** Replaces the whole log with a snapshot. */
+    public synchronized void applySnapshot(final Snapshot received) {
+        checkRange("the snapshot is older than the stored one", received.index(), appliedIndex(), Long.MAX_VALUE);
+        snapshot = received;
+        baseTerm = received.term();
+        log.reset(received.index() + 1);
+    }
+
+    /**
+     * Stores a snapshot of this node's state machine. The log stays as it is.
+     *
+     * @param index index of the last applied entry
+     * @param membership the members at that index
+     * @return the stored snapshot
+     */
+    public synchronized Snapshot createSnapshot(final long index, final Membership membership, final byte[] data) {
+        checkRange(
+                "the snapshot is outside the log, or older than the stored one",
+                index,
+                appliedIndex(),
+                log.lastIndex());
+        snapshot = new Snapshot(index, term(index), membership, data);
+        return snapshot;
+    }
+
+    /** Deletes the entries up to an index, inclusive. The snapshot must contain them. */
+    public synchronized void compact(final long index) {
+        if (index >= log.firstIndex()) {
+            checkRange("no snapshot contains the entries to delete", index, 0, appliedIndex());
+            baseTerm = term(index);
+            log.removeUpTo(index);
+        }
+    }
+
+    @Override
+    public synchronized HardState hardState() {
+        return hardState;
+    }
+
+    @Override
+    public synchronized long appliedIndex() {
+        return snapshot == null ? 0 : snapshot.index();
+    }
+
+    @Override
+    public synchronized Membership membership() {
+        return snapshot == null ? firstMembers : snapshot.membership();
+    }
+
+    @Override
+    public synchronized long firstIndex() {
+        return log.firstIndex();
+    }
+
+    @Override
+    public synchronized long lastIndex() {
+        return log.lastIndex();
+    }
+
+    @Override
+    public synchronized long term(final long index) {
+        checkRange("the term is not known", index, log.firstIndex() - 1, log.lastIndex());
+        return index < log.firstIndex() ? baseTerm : log.get(index).term();
+    }
+
+    @Override
+    public synchronized List<Entry> entries(final long fromIndex, final long untilIndexExclusive, final long maxBytes) {
+        checkRange("the range ends outside the log", untilIndexExclusive, fromIndex, log.lastIndex() + 1);
+        return fromIndex < log.firstIndex() || fromIndex == untilIndexExclusive
+                ? List.of()
+                : log.copy(fromIndex, untilIndexExclusive, maxBytes);
+    }
+
+    @Override
+    public synchronized @Nullable Snapshot snapshot(final long minIndex) {
+        return appliedIndex() >= minIndex ? snapshot : null;
+    }
+
+    private static void checkRange(final String problem, final long index, final long min, final long max) {
+        if (index < min || index > max) {
+            throw new IllegalArgumentException(problem + ": index=" + index + ", min=" + min + ", max=" + max);
+        }
+    }
+}

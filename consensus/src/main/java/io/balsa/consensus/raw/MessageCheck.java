@@ -1,0 +1,165 @@
+package io.balsa.consensus.raw;
+
+import io.balsa.consensus.InvariantViolation;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Role;
+
+/**
+ * Rejects a message that no correct node can have sent. The core trusts its inputs: it would change its state first, and then stop with an
+ * {@link InvariantViolation}. Late and repeated messages pass.
+ */
+final class MessageCheck {
+    /** Terms and indexes stay below 2<sup>62</sup>, so that no sum overflows. */
+    private static final int NUMBER_BITS = 62;
+
+    private static final String CHECK_CODEC = "check the transport and its codec";
+    private static final String CHECK_GROUP =
+            "check that all nodes belong to one group, have different ids, and have kept their storage";
+
+    private final RaftStatus status;
+    private final Reads reads;
+
+    MessageCheck(final RaftStatus status, final Reads reads) {
+        this.status = status;
+        this.reads = reads;
+    }
+
+    void check(final Message m) {
+        checkHeader(m);
+        switch (m.type()) {
+            case APPEND -> {
+                checkEntries(m);
+                checkLeader(m);
+                checkAgainstLog(m);
+            }
+            case HEARTBEAT -> {
+                checkLeader(m);
+                require(
+                        m.term() < status.term() || m.commit() <= status.lastIndex(),
+                        m,
+                        "this node lacks entries that it has acknowledged",
+                        "if it has lost its storage, stop it, and replace it with a node that has a new id");
+            }
+            case SNAPSHOT -> {
+                final Snapshot snapshot = m.snapshot();
+                require(
+                        snapshot != null && snapshot.term() <= m.term() && snapshot.index() >>> NUMBER_BITS == 0,
+                        m,
+                        "the snapshot is missing or out of range",
+                        CHECK_CODEC);
+                checkLeader(m);
+            }
+            case APPEND_RESPONSE ->
+                require(
+                        m.reject() || m.index() <= status.lastIndex() || !isLeaderFor(m),
+                        m,
+                        "the acknowledged entry was never sent",
+                        CHECK_GROUP);
+            case HEARTBEAT_RESPONSE ->
+                require(
+                        reads.roundOf(m.context()) >= 0 || !isLeaderFor(m),
+                        m,
+                        "the returned context was never sent",
+                        CHECK_CODEC);
+            case PROPOSE -> require(!m.entries().isEmpty(), m, "a proposal needs an entry", CHECK_CODEC);
+            case READ_INDEX -> checkRead(m);
+            case READ_INDEX_RESPONSE -> {
+                checkRead(m);
+                checkLeader(m);
+            }
+            case TIMEOUT_NOW -> checkLeader(m);
+            case VOTE, VOTE_RESPONSE, PRE_VOTE, PRE_VOTE_RESPONSE, TRANSFER_LEADER -> {}
+        }
+    }
+
+    private void checkHeader(final Message m) {
+        final MessageType type = m.type();
+        // The other libraries forward a request several times, so it can return to its sender.
+        final boolean isRequest =
+                type == MessageType.PROPOSE || type == MessageType.READ_INDEX || type == MessageType.TRANSFER_LEADER;
+        final long numbers =
+                m.term() | m.index() | m.logTerm() | m.commit() | m.commitTerm() | m.rejectHint() | m.requestSnapshot();
+        require(
+                m.to() == status.config().nodeId(),
+                m,
+                "the message is for another node",
+                "check the addresses of the nodes");
+        require(m.from() > 0 && (m.from() != m.to() || isRequest), m, "the sender is not another node", CHECK_GROUP);
+        require(numbers >>> NUMBER_BITS == 0, m, "a term or an index is out of range", CHECK_CODEC);
+        require(
+                m.term() > 0 || isRequest || type == MessageType.PRE_VOTE_RESPONSE,
+                m,
+                "the term is missing",
+                CHECK_CODEC);
+    }
+
+    private void checkEntries(final Message m) {
+        long index = m.index();
+        long term = Math.max(m.logTerm(), 1);
+        for (final Entry entry : m.entries()) {
+            require(
+                    entry.index() == ++index && entry.term() >= term,
+                    m,
+                    "the entries are not in the order of a log",
+                    CHECK_CODEC);
+            term = entry.term();
+        }
+        require(term <= m.term(), m, "an entry is newer than the sender's term", CHECK_CODEC);
+    }
+
+    private void checkAgainstLog(final Message m) {
+        if (m.term() < status.term()) {
+            return;
+        }
+        for (final Entry entry : m.entries()) {
+            if (entry.index() > status.commitIndex()) {
+                break;
+            }
+            require(
+                    entry.index() < status.baseIndex() || entry.term() == status.termAt(entry.index()),
+                    m,
+                    "an entry differs from a committed one",
+                    CHECK_GROUP);
+        }
+        // Without the first members, this node would later take itself for the only voter. A log of etcd may start with
+        // them.
+        require(
+                m.index() > 0
+                        || status.membership().memberCount() > 0
+                        || m.entries().isEmpty()
+                        || m.entries().get(0).confChange() != null,
+                m,
+                "neither this node nor the log knows the group's first members",
+                "create the storage of this node with them");
+    }
+
+    private void checkRead(final Message m) {
+        require(m.entries().size() == 1, m, "a read needs one entry with its context", CHECK_CODEC);
+    }
+
+    private void checkLeader(final Message m) {
+        require(
+                m.term() != status.term() || status.leaderId() == 0 || status.leaderId() == m.from(),
+                m,
+                "the term already has another leader",
+                CHECK_GROUP);
+    }
+
+    private boolean isLeaderFor(final Message m) {
+        return status.role() == Role.LEADER && m.term() == status.term();
+    }
+
+    private void require(final boolean holds, final Message m, final String problem, final String advice) {
+        if (!holds) {
+            throw rejection(m, problem, advice);
+        }
+    }
+
+    private IllegalArgumentException rejection(final Message m, final String problem, final String advice) {
+        return new IllegalArgumentException(
+                problem + ": message=[" + m + "], nodeId=" + status.config().nodeId() + ", term="
+                        + status.term() + ", leaderId=" + status.leaderId() + ", commitIndex=" + status.commitIndex()
+                        + ", lastIndex="
+                        + status.lastIndex() + "; " + advice);
+    }
+}

@@ -1,0 +1,182 @@
+package io.balsa.consensus.raw;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.balsa.consensus.RaftOutput;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Taken;
+import io.balsa.consensus.progress.Progress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The half of the core's output that becomes {@link Message}s. */
+abstract class Outbox implements RaftOutput {
+    /** The context with which raft-rs and etcd mark the vote request of a transfer. */
+    static final byte[] TRANSFER_CONTEXT = "CampaignTransfer".getBytes(US_ASCII);
+
+    /** Well below the 4 MiB that gRPC accepts by default. */
+    private static final long MAX_APPEND_BYTES = 1 << 20;
+
+    final RaftStatus status;
+    final EntryLog log;
+    final Reads reads;
+    final List<Message> messages = new ArrayList<>();
+
+    Outbox(final RaftStatus status, final EntryLog log, final Reads reads) {
+        this.status = status;
+        this.log = log;
+        this.reads = reads;
+    }
+
+    private Message.Builder message(final MessageType type, final int peerId, final long term) {
+        return Message.builder(type).from(status.config().nodeId()).to(peerId).term(term);
+    }
+
+    private boolean send(final Message.Builder message) {
+        return messages.add(message.build());
+    }
+
+    void forward(final Entry proposal) {
+        send(message(MessageType.PROPOSE, status.leaderId(), 0).entries(List.of(proposal)));
+    }
+
+    void forwardTransfer(final int targetId) {
+        send(message(MessageType.TRANSFER_LEADER, status.leaderId(), status.term())
+                .from(targetId));
+    }
+
+    @Override
+    public boolean sendVoteRequest(
+            final int peerId,
+            final long term,
+            final boolean preVote,
+            final boolean leadershipTransfer,
+            final int priority,
+            final long lastIndex,
+            final long lastTerm,
+            final long commitIndex,
+            final long commitTerm) {
+        return send(message(preVote ? MessageType.PRE_VOTE : MessageType.VOTE, peerId, term)
+                .index(lastIndex)
+                .logTerm(lastTerm)
+                .commit(commitIndex)
+                .commitTerm(commitTerm)
+                .priority(priority)
+                .context(leadershipTransfer ? TRANSFER_CONTEXT : Entry.NO_BYTES));
+    }
+
+    @Override
+    public boolean sendVoteReply(
+            final int peerId,
+            final long term,
+            final boolean preVote,
+            final boolean granted,
+            final long commitIndex,
+            final long commitTerm) {
+        return send(message(preVote ? MessageType.PRE_VOTE_RESPONSE : MessageType.VOTE_RESPONSE, peerId, term)
+                .reject(!granted)
+                .commit(commitIndex)
+                .commitTerm(commitTerm));
+    }
+
+    @Override
+    public long sendAppendRequest(
+            final int peerId,
+            final long term,
+            final long prevIndex,
+            final long prevTerm,
+            final long entriesTerm,
+            final int entryCount,
+            final long commitIndex,
+            final long readRound) {
+        final long maxBytes = Math.min(MAX_APPEND_BYTES, status.config().maxInflightBytes());
+        final List<Entry> entries =
+                entryCount == 0 ? List.of() : log.read(prevIndex + 1, prevIndex + entryCount, maxBytes);
+        if (entries.isEmpty() && entryCount > 0) {
+            return Taken.NOTHING;
+        }
+        send(message(MessageType.APPEND, peerId, term)
+                .index(prevIndex)
+                .logTerm(prevTerm)
+                .entries(entries)
+                .commit(commitIndex));
+        if (readRound > 0) {
+            sendRound(peerId, term, readRound);
+        }
+        long bytes = 0;
+        for (final Entry entry : entries) {
+            bytes += entry.sizeBytes();
+        }
+        return Taken.of(entries.size(), bytes);
+    }
+
+    /** The core lets an append carry a new read round, and then omits the heartbeat. Here, only a heartbeat has a context. */
+    private void sendRound(final int peerId, final long term, final long readRound) {
+        final Progress progress = status.progressAt(status.membership().slotOf(peerId));
+        if (progress.needsHeartbeat(readRound) && !progress.needsHeartbeat(0)) {
+            sendHeartbeat(peerId, term, 0, readRound);
+        }
+    }
+
+    @Override
+    public boolean sendAppendReply(
+            final int peerId,
+            final long term,
+            final boolean rejected,
+            final long index,
+            final long hintIndex,
+            final long hintTerm,
+            final long readRound) {
+        return send(message(MessageType.APPEND_RESPONSE, peerId, term)
+                .reject(rejected)
+                .index(index)
+                .rejectHint(hintIndex)
+                .logTerm(hintTerm));
+    }
+
+    @Override
+    public boolean sendHeartbeat(final int peerId, final long term, final long commitIndex, final long readRound) {
+        return send(message(MessageType.HEARTBEAT, peerId, term)
+                .commit(commitIndex)
+                .context(reads.roundContext(readRound)));
+    }
+
+    @Override
+    public boolean sendHeartbeatReply(final int peerId, final long term, final long readRound) {
+        reads.endHeartbeats(context ->
+                send(message(MessageType.HEARTBEAT_RESPONSE, peerId, term).context(context)));
+        return true;
+    }
+
+    @Override
+    public boolean sendTimeoutNow(final int peerId, final long term) {
+        return send(message(MessageType.TIMEOUT_NOW, peerId, term));
+    }
+
+    @Override
+    public long sendSnapshotOffer(final int peerId, final long term, final long minIndex) {
+        final Snapshot snapshot = log.snapshot(minIndex);
+        if (snapshot == null) {
+            return 0;
+        }
+        send(message(MessageType.SNAPSHOT, peerId, term).snapshot(snapshot));
+        return snapshot.index();
+    }
+
+    @Override
+    public boolean sendReadRequest(final int peerId, final long term, final long readId, final boolean unanimous) {
+        return send(message(MessageType.READ_INDEX, peerId, 0)
+                .entries(List.of(Entry.of(0, 0, reads.requestContext(readId)))));
+    }
+
+    @Override
+    public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
+        reads.endForwarded(
+                peerId,
+                readId,
+                context -> send(message(MessageType.READ_INDEX_RESPONSE, peerId, term)
+                        .index(index)
+                        .entries(List.of(Entry.of(0, 0, context)))));
+        return true;
+    }
+}

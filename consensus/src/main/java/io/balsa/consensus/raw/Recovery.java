@@ -1,0 +1,67 @@
+package io.balsa.consensus.raw;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.TermTable;
+
+/** Creates the core from what a {@link Storage} contains. */
+final class Recovery {
+    private Recovery() {}
+
+    static RecoveredState stateOf(final Storage storage) {
+        final HardState hard = storage.hardState();
+        final TermTable terms = termsOf(storage);
+        final long appliedIndex = storage.appliedIndex();
+        if (!terms.contains(appliedIndex) || hard.commit() > terms.lastIndex()) {
+            throw EntryLog.broken("the storage has lost entries: firstIndex=" + storage.firstIndex() + ", lastIndex="
+                    + terms.lastIndex() + ", appliedIndex=" + appliedIndex + ", commit=" + hard.commit());
+        }
+        return new RecoveredState(
+                Snapshot.checked(storage.membership()),
+                hard.term(),
+                hard.vote(),
+                terms,
+                Math.max(hard.commit(), appliedIndex),
+                appliedIndex);
+    }
+
+    /** Finds the end of each term by bisection, so that the applied part of a long log is not read. */
+    private static TermTable termsOf(final Storage storage) {
+        final long baseIndex = storage.firstIndex() - 1;
+        final long lastIndex = storage.lastIndex();
+        if (baseIndex < 0 || lastIndex < baseIndex) {
+            throw EntryLog.broken(
+                    "the stored log has no valid range: firstIndex=" + (baseIndex + 1) + ", lastIndex=" + lastIndex);
+        }
+        final TermTable terms = new TermTable(baseIndex, storage.term(baseIndex));
+        while (terms.lastIndex() < lastIndex) {
+            long low = terms.lastIndex() + 1;
+            final long term = storage.term(low);
+            if (term < terms.lastTerm()) {
+                throw EntryLog.broken("the stored terms decrease: index=" + low + ", term=" + term + ", previousTerm="
+                        + terms.lastTerm());
+            }
+            for (long high = lastIndex; low < high; ) {
+                final long middle = (low + high + 1) >>> 1;
+                if (storage.term(middle) == term) {
+                    low = middle;
+                } else {
+                    high = middle - 1;
+                }
+            }
+            terms.append(low - terms.lastIndex(), term);
+        }
+        return terms;
+    }
+
+    static void reportConfChanges(final Raft raft, final EntryLog log, final long appliedIndex) {
+        for (long index = appliedIndex; index < raft.lastIndex(); ) {
+            for (final Entry entry : log.readToApply(index + 1, raft.lastIndex())) {
+                index++;
+                if (entry.confChange() != null) {
+                    raft.onMembershipEntry(index);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.balsa.consensus.raw;
+
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Refusal;
+
+/** A node has rejected a proposal, a read or a transfer. The request has no effect, so it is safe to repeat. */
+public final class RefusedException extends RuntimeException {
+    private final int reason;
+
+    RefusedException(final long reason, final RaftStatus status) {
+        super("the request was refused: reason=" + Refusal.name(reason) + ", nodeId="
+                + status.config().nodeId() + ", leaderId=" + status.leaderId() + ", " + status.membership() + "; "
+                + adviceFor((int) reason));
+        this.reason = (int) reason;
+    }
+
+    private static String adviceFor(final int reason) {
+        return switch (reason) {
+            case Refusal.NO_LEADER, Refusal.TRANSFERRING, Refusal.NOT_A_MEMBER -> "retry when a new leader is known";
+            case Refusal.BACK_PRESSURED, Refusal.NO_OWN_TERM_COMMIT -> "retry when the other nodes have answered";
+            case Refusal.MEMBERSHIP_PENDING -> "retry when the previous change has been passed to applyConfChange";
+            case Refusal.JOINT -> "leave the joint membership first";
+            default -> "check the request against these members";
+        };
+    }
+
+    /** Returns a constant of {@link Refusal}. */
+    public int reason() {
+        return reason;
+    }
+}
