@@ -184,6 +184,9 @@ class HostAdminTest extends CountingHosts {
         hosts.create(IntStream.of(7, 8), 1);
         hosts.create(IntStream.of(8), 2);
         IntStream.of(1, 2).forEach(this::addToAll);
+        // A replica answers a command before it publishes its status.
+        Spin.until(() -> admin().survey(8).groups().get(8).stream()
+                .allMatch(replica -> replica.commitIndex() > 0 && replica.logOrigin() != 0));
 
         assertThatThrownBy(() -> admin().remove(7, 1)).isInstanceOf(RequestRejectedException.class);
         assertThatThrownBy(() -> admin().remove(8, 1)).hasMessageContaining("two groups have this id");
