@@ -169,6 +169,7 @@
           <sourceFileIncludes>
             <include>io/balsa/consensus/*.java</include>
             <include>io/balsa/consensus/membership/*.java</include>
+            <include>io/balsa/consensus/raw/*.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>

@@ -1,0 +1,200 @@
+package io.balsa.consensus.raw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Role;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.testing.Seeds;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Five nodes with late writes, slow state machines, crashes within a write, and a network that loses, repeats and reorders messages. */
+class RawNodeSimulationTest {
+    @Test
+    void shouldApplyTheSameEntriesAndReadNoStaleStateUnderFaults() {
+        final Set<MessageType> delivered = EnumSet.noneOf(MessageType.class);
+        Seeds.forEach(RawNodeSimulationTest.class, 100, seed -> new Run(seed, delivered).run());
+
+        if (Long.getLong("balsa.seed") == null) {
+            assertThat(delivered).containsExactly(MessageType.values());
+        }
+    }
+
+    private static final class Run {
+        private final Random random;
+        private final Set<MessageType> delivered;
+        private final List<TestNode> nodes = new ArrayList<>();
+        private final List<Message> network = new ArrayList<>();
+        private final List<Message> history = new ArrayList<>();
+        private final Map<Long, Long> hashByIndex = new HashMap<>();
+        private final Map<Long, Integer> leaderByTerm = new HashMap<>();
+        private final int[] openReads = new int[6];
+        private int isolatedId;
+
+        Run(final long seed, final Set<MessageType> delivered) {
+            this.delivered = delivered;
+            random = new Random(seed * 0x9E3779B97F4A7C15L);
+            for (int id = 1; id <= 5; id++) {
+                final RaftConfig config = RaftConfig.builder(id)
+                        .seed(random.nextLong())
+                        .preVote(seed % 4 != 0)
+                        .maxEntriesPerAppend(1 + random.nextInt(8))
+                        .maxInflightAppends(1 + random.nextInt(8))
+                        .build();
+                nodes.add(new TestNode(config, ThreeNodes.MEMBERS));
+            }
+        }
+
+        void run() {
+            for (int step = 0; step < 20_000; step++) {
+                final TestNode node = nodes.get(random.nextInt(nodes.size()));
+                proceed(node, true);
+                try {
+                    disturb(node);
+                } catch (final RefusedException e) {
+                    assertThat(e.reason()).isNegative();
+                }
+            }
+            isolatedId = 0;
+            final long index = hashByIndex.size();
+            for (int step = 0; nodes.stream().noneMatch(node -> leadsAllBeyond(node, index)); step++) {
+                assertThat(step).as("steps until the group has recovered").isLessThan(500_000);
+                final TestNode node = nodes.get(random.nextInt(nodes.size()));
+                proceed(node, false);
+                if (step % 100 == 0) {
+                    node.raw.step(ThreeNodes.up(MessageType.PROPOSE)
+                            .to(node.config.nodeId())
+                            .entries(List.of(Entry.of(0, 0, ThreeNodes.A)))
+                            .build());
+                }
+            }
+        }
+
+        private boolean leadsAllBeyond(final TestNode node, final long index) {
+            return node.raw.status().role() == Role.LEADER
+                    && IntStream.of(node.members.members())
+                            .allMatch(id -> nodes.get(id - 1).appliedIndex > index && openReads[id] == 0);
+        }
+
+        private void proceed(final TestNode node, final boolean isLossy) {
+            if (random.nextInt(8) == 0) {
+                node.raw.tick();
+            }
+            if (random.nextBoolean() && node.raw.hasReady() && random.nextBoolean()) {
+                onReady(node, node.take());
+            }
+            while (!node.unwritten.isEmpty() && random.nextInt(3) == 0) {
+                node.write();
+            }
+            while (node.mayApply()
+                    && random.nextInt(node.config.nodeId() == 3 && node.unapplied.size() < 30 ? 30 : 2) == 0) {
+                node.apply(entry -> assertThat(hashByIndex.computeIfAbsent(entry.index(), i -> node.hash))
+                        .isEqualTo(node.hash));
+            }
+            if (!network.isEmpty()) {
+                deliver(network.remove(random.nextInt(network.size())), isLossy && random.nextInt(10) == 0);
+            }
+        }
+
+        private void onReady(final TestNode node, final Ready ready) {
+            final RaftStatus status = node.raw.status();
+            if (status.leaderId() != 0) {
+                assertThat(leaderByTerm.computeIfAbsent(status.term(), term -> status.leaderId()))
+                        .isEqualTo(status.leaderId());
+            }
+            for (final ReadState read : ready.readStates()) {
+                assertThat(read.index())
+                        .isGreaterThanOrEqualTo(ByteBuffer.wrap(read.context()).getLong());
+            }
+            openReads[node.config.nodeId()] -=
+                    ready.readStates().size() + ready.droppedReads().size();
+            network.addAll(ready.messages());
+            history.addAll(ready.messages());
+        }
+
+        private void deliver(final Message message, final boolean isLost) {
+            final boolean arrives = !isLost && message.from() != isolatedId && message.to() != isolatedId;
+            if (arrives) {
+                delivered.add(message.type());
+                nodes.get(message.to() - 1).raw.step(message);
+            }
+            if (message.type() == MessageType.SNAPSHOT) {
+                nodes.get(message.from() - 1).raw.reportSnapshot(message.to(), arrives);
+            }
+        }
+
+        private void disturb(final TestNode node) {
+            final int peerId = 1 + random.nextInt(nodes.size());
+            switch (random.nextInt(random.nextInt(10) == 0 ? 70 : 60)) {
+                case 0, 1 -> node.raw.propose(bytesOf(random.nextLong()));
+                case 2 -> {
+                    node.raw.readIndex(bytesOf(hashByIndex.size()));
+                    openReads[node.config.nodeId()]++;
+                }
+                case 3, 4 -> repeatAMessage();
+                case 60 -> crash(node);
+                case 61 -> isolatedId = random.nextInt(8);
+                case 62 -> node.raw.transferLeader(peerId);
+                case 63 -> node.raw.reportUnreachable(peerId);
+                case 64, 65 -> node.raw.proposeConfChange(ConfChange.of(changeOf(node.members)));
+                case 66, 67, 68 -> node.compact();
+                default -> {}
+            }
+        }
+
+        private void repeatAMessage() {
+            if (!history.isEmpty()) {
+                network.add(history.get(Math.max(0, history.size() - 1 - random.nextInt(1 << random.nextInt(10)))));
+            }
+        }
+
+        private MembershipChange changeOf(final Membership members) {
+            if (members.isJoint()) {
+                return MembershipChange.leaveJoint();
+            }
+            final MembershipChange.Builder change =
+                    MembershipChange.builder().transition(MembershipChange.Transition.values()[random.nextInt(3)]);
+            do {
+                final int id = 1 + random.nextInt(nodes.size());
+                switch (random.nextInt(5)) {
+                    case 0 -> change.remove(id);
+                    case 1 -> change.addLearner(id);
+                    default -> change.addVoter(id);
+                }
+            } while (random.nextBoolean());
+            return change.build();
+        }
+
+        /** Of the write in progress, the hard state may be durable, and independently any first part of the rest. */
+        private void crash(final TestNode node) {
+            final Ready torn = node.unwritten.peek();
+            if (torn != null && torn.hardState() != null && random.nextBoolean()) {
+                node.storage.setHardState(torn.hardState());
+            }
+            if (torn != null && random.nextBoolean()) {
+                if (torn.snapshot() != null) {
+                    node.storage.applySnapshot(torn.snapshot());
+                }
+                node.storage.append(
+                        torn.entries().subList(0, random.nextInt(torn.entries().size() + 1)));
+            }
+            openReads[node.config.nodeId()] = 0;
+            node.restart();
+        }
+
+        private static byte[] bytesOf(final long value) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        }
+    }
+}

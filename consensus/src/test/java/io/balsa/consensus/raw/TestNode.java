@@ -1,0 +1,109 @@
+package io.balsa.consensus.raw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.membership.Membership;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A node with its storage and a state machine that keeps a hash of all entries. Writes and entries wait until the test lets them proceed. */
+final class TestNode {
+    final RaftConfig config;
+    final MemoryStorage storage;
+    final Queue<Ready> unwritten = new ArrayDeque<>();
+    final Queue<Ready> unapplied = new ArrayDeque<>();
+    RawNode raw;
+    Membership members;
+    long appliedIndex;
+    long hash;
+
+    TestNode(final RaftConfig config, final Membership firstMembers) {
+        this.config = config;
+        storage = new MemoryStorage(firstMembers);
+        restart();
+    }
+
+    void restart() {
+        unwritten.clear();
+        unapplied.clear();
+        raw = new RawNode(config, storage);
+        members = storage.membership();
+        appliedIndex = 0;
+        hash = 0;
+        load(storage.snapshot(1));
+    }
+
+    private void load(final @Nullable Snapshot snapshot) {
+        if (snapshot != null) {
+            assertThat(snapshot.index()).isGreaterThan(appliedIndex);
+            members = snapshot.membership();
+            appliedIndex = snapshot.index();
+            hash = ByteBuffer.wrap(snapshot.data()).getLong();
+        }
+    }
+
+    Ready take() {
+        final Ready ready = raw.ready();
+        unwritten.add(ready);
+        unapplied.add(ready);
+        raw.advanceAsync(ready);
+        return ready;
+    }
+
+    void write() {
+        final Ready ready = unwritten.remove();
+        storage.save(ready);
+        raw.onPersisted(ready.number());
+    }
+
+    boolean mayApply() {
+        final Ready next = unapplied.peek();
+        return next != null && (next.snapshot() == null || !unwritten.contains(next));
+    }
+
+    void apply(final Consumer<Entry> afterEach) {
+        final Ready ready = unapplied.remove();
+        load(ready.snapshot());
+        for (final Entry entry : ready.committedEntries()) {
+            assertThat(entry.index()).isEqualTo(++appliedIndex);
+            if (entry.confChange() != null) {
+                members = raw.applyConfChange(entry);
+            }
+            hash = 31 * hash + Objects.hash(entry, members);
+            afterEach.accept(entry);
+        }
+    }
+
+    void compact() {
+        if (appliedIndex > storage.appliedIndex()) {
+            storage.createSnapshot(
+                    appliedIndex,
+                    members,
+                    ByteBuffer.allocate(Long.BYTES).putLong(hash).array());
+            storage.compact(appliedIndex);
+        }
+    }
+
+    /** Does all work, and returns its batches. */
+    List<Ready> work() {
+        final List<Ready> batches = new ArrayList<>();
+        while (raw.hasReady()) {
+            batches.add(take());
+            write();
+            apply(entry -> {});
+        }
+        return batches;
+    }
+
+    /** Does all work, and returns its messages. */
+    List<Message> sent() {
+        return work().stream().flatMap(ready -> ready.messages().stream()).toList();
+    }
+}
