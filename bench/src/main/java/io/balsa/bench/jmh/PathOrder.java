@@ -44,6 +44,7 @@ public final class PathOrder {
             "KvSnapshotBenchmark",
             "LogRecoveryBenchmark",
             "ReplicatedEntryBenchmark",
+            "RawNodeBenchmark",
             "RaftRsBenchmark",
             "RaftRsProposeBenchmark",
             "RaftRsReadyBenchmark");

@@ -1,10 +1,13 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
-import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
+import io.balsa.consensus.raw.MemoryStorage;
+import io.balsa.consensus.raw.Message;
+import io.balsa.consensus.raw.MessageType;
+import io.balsa.consensus.raw.RawNode;
+import io.balsa.consensus.raw.Ready;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -28,8 +31,8 @@ import org.openjdk.jmh.annotations.State;
 @Fork(jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC"})
 public class RaftRsBenchmark {
     private static final RaftConfig CONFIG = RaftConfig.builder(1).build();
-    private static final RaftConfig CONFIG_WITHOUT_PRE_VOTE =
-            CONFIG.toBuilder().preVote(false).build();
+    private static final Message TIMEOUT_NOW =
+            Message.builder(MessageType.TIMEOUT_NOW).from(2).to(1).term(1).build();
 
     /** The Raft group of the node that the benchmark creates. */
     @State(Scope.Thread)
@@ -38,12 +41,12 @@ public class RaftRsBenchmark {
         @Param({"0+0", "3+1", "5+2", "7+3"})
         public String members;
 
-        private Membership membership;
+        private MemoryStorage storage;
 
-        /** Creates the membership. The voters get the lowest node ids. */
+        /** Creates the storage. The voters get the lowest node ids. */
         @Setup
         public void choose() {
-            membership = membershipOf(members);
+            storage = new MemoryStorage(membershipOf(members));
         }
     }
 
@@ -89,33 +92,36 @@ public class RaftRsBenchmark {
                 false);
     }
 
-    /** {@code Raft::new}: creates a node. */
+    /** {@code Raft::new}: creates a node from a storage. */
     @Benchmark
-    public Raft raftNew(final Group group) {
-        return new Raft(CONFIG, RecoveredState.empty(group.membership));
+    public RawNode raftNew(final Group group) {
+        return new RawNode(RaftConfig.builder(1).build(), group.storage);
     }
 
-    /** {@code Raft::campaign}: creates a node and starts an election. */
+    /** {@code Raft::campaign}: creates a node, and starts an election up to its vote requests. Balsa creates them when its vote is stored. */
     @Benchmark
-    public Raft raftCampaign(final Electorate electorate) {
+    public Ready raftCampaign(final Electorate electorate) {
         final boolean asksFirst = electorate.campaign == Campaign.PRE_ELECTION;
-        final Raft raft =
-                new Raft(asksFirst ? CONFIG : CONFIG_WITHOUT_PRE_VOTE, RecoveredState.empty(electorate.membership));
+        final MemoryStorage storage = new MemoryStorage(electorate.membership);
+        final RawNode node =
+                new RawNode(RaftConfig.builder(1).preVote(asksFirst).build(), storage);
         if (electorate.campaign == Campaign.TRANSFER) {
-            raft.onTimeoutNow(2, raft.term());
+            node.step(TIMEOUT_NOW);
         } else {
-            raft.campaign();
+            node.campaign();
         }
-        return raft;
+        if (!asksFirst) {
+            final Ready vote = node.ready();
+            storage.save(vote);
+            node.advance(vote);
+        }
+        return node.ready();
     }
 
-    /**
-     * {@code RawNode::new}: creates a node, its settings and an empty storage. In raft-rs, a {@code RawNode} wraps a node and collects its
-     * pending work. In Balsa, {@link Raft#drain} collects that work.
-     */
+    /** {@code RawNode::new}: creates the only voter of a group, its settings and its storage. */
     @Benchmark
-    public Raft rawNodeNew() {
-        return new Raft(RaftConfig.builder(1).build(), RecoveredState.empty(membershipOf("0+0")));
+    public RawNode rawNodeNew() {
+        return new RawNode(RaftConfig.builder(1).build(), new MemoryStorage(Membership.ofVoters(1)));
     }
 
     /** {@code Progress::default}: the leader's state for one follower. */

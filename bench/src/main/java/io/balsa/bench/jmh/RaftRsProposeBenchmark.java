@@ -1,58 +1,65 @@
 package io.balsa.bench.jmh;
 
+import io.balsa.consensus.raw.RawNode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Proposes entries to a leader that has no followers. {@link #leaderPropose} corresponds to raft-rs's
- * {@code leader_propose}: the consensus core handles the entry, and the entry's bytes are not copied. {@link #leaderCommit}
- * also runs the next steps up to the commit, and copies the bytes into a log.
- */
+/** Proposes entries with a context of 8 bytes to a {@link RawNode} that leads alone. As in raft-rs, the node does not copy the bytes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RaftRsProposeBenchmark {
-    private static final int ENTRIES_TO_SETTLE = 1_024;
+    private static final int ENTRIES = 4_096;
 
     /** Bytes of an entry. */
     @Param({"0", "32", "128", "512", "1024", "4096", "16384", "131072", "524288", "1048576"})
     public int bytes;
 
-    private InProcessGroup group;
-    private InProcessGroup copyingGroup;
-    private final byte[][] log = new byte[ENTRIES_TO_SETTLE][];
+    private final byte[] context = new byte[8];
     private byte[] value;
+    private RawGroup group;
 
-    /** Elects the only member of each group. */
+    /** Creates the payload. */
     @Setup
     public void start() {
-        group = new InProcessGroup(1, 0, false);
-        copyingGroup = new InProcessGroup(1, bytes, false);
         value = new byte[bytes];
     }
 
-    /** Proposes an entry. At regular intervals, this method also commits all proposed entries. The score includes that work. */
+    /** Elects a new leader, so that the log does not grow without bound. The score does not include this. */
+    @Setup(Level.Invocation)
+    public void elect() {
+        group = new RawGroup(1);
+    }
+
+    /** {@code RawNode::leader_propose}: the entry waits for the next {@code ready}. */
     @Benchmark
+    @OperationsPerInvocation(ENTRIES)
     public long leaderPropose() {
-        final long index = group.propose(1);
-        final int slot = (int) index & ENTRIES_TO_SETTLE - 1;
-        log[slot] = value;
-        if (slot == 0) {
-            group.runUntilCommitted(index);
+        long index = 0;
+        for (int i = 0; i < ENTRIES; i++) {
+            index = group.leader().propose(context, value);
         }
         return index;
     }
 
-    /** Proposes an entry, copies its bytes, drains the core and acknowledges the write, which commits the entry. */
+    /** Also stores, commits and applies each entry. raft-rs has no such benchmark. */
     @Benchmark
+    @OperationsPerInvocation(ENTRIES)
     public long leaderCommit() {
-        return copyingGroup.commit(1);
+        long appliedBytes = 0;
+        for (int i = 0; i < ENTRIES; i++) {
+            group.leader().propose(context, value);
+            appliedBytes = group.settle();
+        }
+        return appliedBytes;
     }
 }

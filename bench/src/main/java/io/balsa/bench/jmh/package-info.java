@@ -36,7 +36,8 @@
  *   KvSnapshotBenchmark      reads, writes and loads a snapshot of the store               io.balsa.kv, io.balsa.snapshot
  *   LogRecoveryBenchmark     opens logs of several lengths                                 io.balsa.log
  *   ReplicatedEntryBenchmark replicates an entry, with the setups of other libraries' benchmarks
- *   RaftRs*Benchmark         do the same as raft-rs's own benchmarks
+ *   RawNodeBenchmark         replicates an entry through RawNode                           io.balsa.consensus.raw
+ *   RaftRs*Benchmark         do the same as raft-rs's own benchmarks, through RawNode
  * </pre>
  *
  * <p>The benchmarks of raft-rs, and their counterparts in this package:
