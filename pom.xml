@@ -164,6 +164,11 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-protobuf</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -34,6 +34,7 @@
         <module>../../testkit</module>
         <module>../../rocksdb</module>
         <module>../../examples</module>
+        <module>../../protobuf</module>
         <module>../../codecs</module>
         <module>../../micrometer</module>
         <module>../../dist</module>
