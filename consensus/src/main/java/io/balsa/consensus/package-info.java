@@ -9,7 +9,8 @@
  * overflow. A message that reports the node's state is sent only after that state is durable. For example, the node syncs its vote before
  * it sends the vote, and syncs entries before it acknowledges them.
  *
- * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
+ * <p>A program that uses this package must provide a log, a way to send messages, and a timer. Most programs do so through the simpler
+ * {@code io.balsa.consensus.raw.RawNode}, which allocates memory. Without it, {@code io.balsa.example.EmbeddedCore} in the
  * tests builds a whole cluster in two hundred lines. Each iteration of its loop passes the inputs to {@code Raft}, and writes the entries
  * that {@code onAppendRequest} asks for. Then it drains, syncs, and reports the sequence number of the synced writes with
  * {@code onPersisted}.

@@ -52,7 +52,7 @@ final class Deliveries {
 
     List<Entry> next() {
         if (!hasNext()) {
-            return List.of();
+            return EntrySlice.EMPTY;
         }
         final List<Entry> entries = log.readToApply(deliveredIndex + 1, committedIndex);
         deliveredIndex += entries.size();

@@ -1,11 +1,13 @@
 package io.balsa.consensus.raw;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
-/** Consecutive entries in memory. */
+/** Consecutive entries in memory. A filled element of the array never changes, because an {@link EntrySlice} may show it. */
 final class EntryList {
-    private final List<Entry> entries = new ArrayList<>();
+    private static final Entry[] NONE = {};
+
+    private Entry[] array = NONE;
+    private int size;
     private long firstIndex;
 
     EntryList(final long firstIndex) {
@@ -17,48 +19,67 @@ final class EntryList {
     }
 
     long lastIndex() {
-        return firstIndex + entries.size() - 1;
+        return firstIndex + size - 1;
     }
 
     Entry get(final long index) {
-        return entries.get(offsetOf(index));
+        return array[offsetOf(index)];
     }
 
-    /** Adds an entry, and removes all entries that have its index or a higher one. */
-    void put(final Entry entry) {
-        if (entry.index() < firstIndex) {
-            reset(entry.index());
-        } else if (entry.index() <= lastIndex()) {
-            entries.subList(offsetOf(entry.index()), entries.size()).clear();
+    /** Adds the next entry. */
+    void add(final Entry entry) {
+        reserve(1);
+        array[size++] = entry;
+    }
+
+    /** Adds at least one entry, and removes all entries from the index of the first one on. */
+    void put(final EntrySlice entries) {
+        final long index = entries.get(0).index();
+        if (index < firstIndex) {
+            reset(index);
+        } else if (index <= lastIndex()) {
+            keep(firstIndex, index);
         }
-        entries.add(entry);
+        reserve(entries.size());
+        entries.copyTo(array, size);
+        size += entries.size();
     }
 
     void removeUpTo(final long index) {
         if (index >= firstIndex) {
-            entries.subList(0, offsetOf(index + 1)).clear();
-            firstIndex = index + 1;
+            keep(index + 1, lastIndex() + 1);
         }
     }
 
     void reset(final long newFirstIndex) {
-        entries.clear();
-        firstIndex = newFirstIndex;
+        keep(newFirstIndex, newFirstIndex);
     }
 
     /** See {@link Storage#entries}. */
-    List<Entry> copy(final long fromIndex, final long untilIndexExclusive, final long maxBytes) {
+    EntrySlice slice(final long fromIndex, final long untilIndexExclusive, final long maxBytes) {
         final int from = offsetOf(fromIndex);
         final int limit = offsetOf(untilIndexExclusive);
-        long bytes = entries.get(from).sizeBytes();
-        int until = from + 1;
+        long bytes = array[from].sizeBytes();
+        int until = maxBytes == Long.MAX_VALUE ? limit : from + 1;
         for (; until < limit; until++) {
-            bytes += entries.get(until).sizeBytes();
+            bytes += array[until].sizeBytes();
             if (bytes > maxBytes) {
                 break;
             }
         }
-        return List.copyOf(entries.subList(from, until));
+        return new EntrySlice(array, from, until - from);
+    }
+
+    private void keep(final long fromIndex, final long untilIndexExclusive) {
+        size = (int) (untilIndexExclusive - fromIndex);
+        array = size == 0 ? NONE : Arrays.copyOfRange(array, offsetOf(fromIndex), offsetOf(untilIndexExclusive));
+        firstIndex = fromIndex;
+    }
+
+    private void reserve(final int count) {
+        if (size + count > array.length) {
+            array = Arrays.copyOf(array, Math.max(size + count, 2 * size + 4));
+        }
     }
 
     private int offsetOf(final long index) {

@@ -32,10 +32,15 @@ final class EntryLog {
         return new IllegalStateException(problem + "; test the storage with StorageContract");
     }
 
-    /** Adds an entry that the core has accepted, in place of all entries from its index on. */
-    void put(final Entry entry) {
-        unstable.put(entry);
-        issuedIndex = Math.min(issuedIndex, entry.index() - 1);
+    /** Adds an entry of this leader. */
+    void add(final Entry entry) {
+        unstable.add(entry);
+    }
+
+    /** Adds entries that the core has accepted, in place of all entries from the index of the first one on. */
+    void put(final EntrySlice entries) {
+        unstable.put(entries);
+        issuedIndex = Math.min(issuedIndex, entries.get(0).index() - 1);
     }
 
     void replaceWith(final Snapshot snapshot) {
@@ -54,7 +59,7 @@ final class EntryLog {
     List<Entry> issueEntries() {
         final long fromIndex = issuedIndex + 1;
         issuedIndex = unstable.lastIndex();
-        return fromIndex > issuedIndex ? List.of() : unstable.copy(fromIndex, issuedIndex + 1, Long.MAX_VALUE);
+        return fromIndex > issuedIndex ? EntrySlice.EMPTY : unstable.slice(fromIndex, issuedIndex + 1, Long.MAX_VALUE);
     }
 
     void releasePersisted() {
@@ -64,10 +69,10 @@ final class EntryLog {
     /** Returns the first entries of a range, or none if another thread has just deleted them. */
     List<Entry> read(final long fromIndex, final long lastIndex, final long maxBytes) {
         if (fromIndex >= unstable.firstIndex()) {
-            return unstable.copy(fromIndex, lastIndex + 1, maxBytes);
+            return unstable.slice(fromIndex, lastIndex + 1, maxBytes);
         }
         final long untilIndex = Math.min(lastIndex + 1, unstable.firstIndex());
-        final List<Entry> entries = storage.entries(fromIndex, untilIndex, maxBytes);
+        final EntrySlice entries = EntrySlice.of(storage.entries(fromIndex, untilIndex, maxBytes));
         if (entries.isEmpty() ? fromIndex >= storage.firstIndex() : entries.size() > untilIndex - fromIndex) {
             throw broken("the storage returned a wrong number of entries: count=" + entries.size() + ", fromIndex="
                     + fromIndex + ", untilIndexExclusive=" + untilIndex);

@@ -5,7 +5,6 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.SnapshotVerdict;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 
 /** Passes proposals and checked messages to the core, and keeps their payloads. */
@@ -29,7 +28,7 @@ final class Inbox {
                 ? raft.propose(1, proposal.sizeBytes())
                 : raft.proposeMembership(change.change(), proposal.sizeBytes());
         if (index > 0) {
-            log.put(new Entry(index, raft.term(), proposal.data(), proposal.context(), change));
+            log.add(new Entry(index, raft.term(), proposal.data(), proposal.context(), change));
         } else if (index == Refusal.TERM_STARTING) {
             output.collect();
             return propose(proposal);
@@ -80,7 +79,7 @@ final class Inbox {
 
     /** The other libraries mix terms in one message, but the core takes the entries of one term at a time. */
     private void onAppend(final Message m) {
-        final List<Entry> entries = m.entries();
+        final EntrySlice entries = EntrySlice.of(m.entries());
         long prevTerm = m.logTerm();
         int start = 0;
         do {
@@ -92,7 +91,7 @@ final class Inbox {
             final long firstIndex = raft.onAppendRequest(
                     m.from(), m.term(), m.index() + start, prevTerm, term, end - start, m.commit(), 0);
             if (firstIndex != 0) {
-                store(entries, (int) (firstIndex - m.index() - 1), end);
+                store(entries.subList((int) (firstIndex - m.index() - 1), end));
             }
             prevTerm = term;
             start = end;
@@ -105,10 +104,9 @@ final class Inbox {
         return index >= status.baseIndex() && index <= status.lastIndex() && status.termAt(index) == term;
     }
 
-    private void store(final List<Entry> entries, final int from, final int until) {
-        for (int i = from; i < until; i++) {
-            final Entry entry = entries.get(i);
-            log.put(entry);
+    private void store(final EntrySlice entries) {
+        log.put(entries);
+        for (final Entry entry : entries) {
             if (entry.confChange() != null) {
                 raft.onMembershipEntry(entry.index());
             }

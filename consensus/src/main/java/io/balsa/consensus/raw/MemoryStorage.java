@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryStorage implements Storage {
     private final Membership firstMembers;
     private final EntryList log = new EntryList(1);
+    /** A copy that needs no lock, because the node reads it before each batch. */
+    private volatile long firstIndex = 1;
+
     private long baseTerm;
     private HardState hardState = HardState.EMPTY;
     private @Nullable Snapshot snapshot;
@@ -46,7 +49,9 @@ public final class MemoryStorage implements Storage {
             minIndex = entry.index() + 1;
             maxIndex = minIndex;
         }
-        entries.forEach(log::put);
+        if (!entries.isEmpty()) {
+            log.put(EntrySlice.of(entries));
+        }
     }
 
     /** Replaces the whole log with a snapshot. */
@@ -55,6 +60,7 @@ public final class MemoryStorage implements Storage {
         snapshot = received;
         baseTerm = received.term();
         log.reset(received.index() + 1);
+        firstIndex = log.firstIndex();
     }
 
     /**
@@ -80,6 +86,7 @@ public final class MemoryStorage implements Storage {
             checkRange("no snapshot contains the entries to delete", index, 0, appliedIndex());
             baseTerm = term(index);
             log.removeUpTo(index);
+            firstIndex = log.firstIndex();
         }
     }
 
@@ -99,8 +106,8 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
-    public synchronized long firstIndex() {
-        return log.firstIndex();
+    public long firstIndex() {
+        return firstIndex;
     }
 
     @Override
@@ -119,7 +126,7 @@ public final class MemoryStorage implements Storage {
         checkRange("the range ends outside the log", untilIndexExclusive, fromIndex, log.lastIndex() + 1);
         return fromIndex < log.firstIndex() || fromIndex == untilIndexExclusive
                 ? List.of()
-                : log.copy(fromIndex, untilIndexExclusive, maxBytes);
+                : log.slice(fromIndex, untilIndexExclusive, maxBytes);
     }
 
     @Override

@@ -47,7 +47,7 @@ public record Message(
     public Message {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(context, "context");
-        entries = List.copyOf(entries);
+        entries = EntrySlice.of(entries);
     }
 
     /** Returns a builder whose other fields are 0, empty or null. */
@@ -107,7 +107,7 @@ public record Message(
         private long term;
         private long index;
         private long logTerm;
-        private List<Entry> entries = List.of();
+        private List<Entry> entries = EntrySlice.EMPTY;
         private long commit;
         private long commitTerm;
         private @Nullable Snapshot snapshot;

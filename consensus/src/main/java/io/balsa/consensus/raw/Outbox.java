@@ -91,7 +91,7 @@ abstract class Outbox implements RaftOutput {
             final long readRound) {
         final long maxBytes = Math.min(MAX_APPEND_BYTES, status.config().maxInflightBytes());
         final List<Entry> entries =
-                entryCount == 0 ? List.of() : log.read(prevIndex + 1, prevIndex + entryCount, maxBytes);
+                entryCount == 0 ? EntrySlice.EMPTY : log.read(prevIndex + 1, prevIndex + entryCount, maxBytes);
         if (entries.isEmpty() && entryCount > 0) {
             return Taken.NOTHING;
         }

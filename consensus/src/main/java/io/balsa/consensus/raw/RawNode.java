@@ -45,6 +45,7 @@ public final class RawNode {
     private final ReadyCollector output;
     private final MessageCheck check;
     private final Inbox inbox;
+    private boolean isDrained;
     private long advancedNumber;
     private @Nullable Ready openReady;
 
@@ -65,12 +66,12 @@ public final class RawNode {
 
     /** Counts a tick. With the default settings, 100 ms is a usual interval. */
     public void tick() {
-        raft.tick();
+        changed().tick();
     }
 
     /** Starts an election without waiting for the timeout, if this node can become leader. */
     public void campaign() {
-        raft.campaign();
+        changed().campaign();
     }
 
     /**
@@ -81,6 +82,7 @@ public final class RawNode {
      */
     public boolean step(final Message message) {
         check.check(message);
+        changed();
         return inbox.step(message);
     }
 
@@ -107,7 +109,7 @@ public final class RawNode {
     }
 
     private long propose(final Entry proposal) {
-        if (raft.isLeader()) {
+        if (changed().isLeader()) {
             return accepted(inbox.propose(proposal));
         }
         requireLeader();
@@ -123,7 +125,7 @@ public final class RawNode {
      */
     public void readIndex(final byte[] context) {
         requireRoomForRead(context);
-        reads.addOwn(accepted(raft.requestRead()), context);
+        reads.addOwn(accepted(changed().requestRead()), context);
     }
 
     /**
@@ -134,7 +136,7 @@ public final class RawNode {
     public void readIndex(final byte[] context, final long nowNs) {
         requireRoomForRead(context);
         raft.onClock(nowNs);
-        reads.addOwn(accepted(raft.requestLeaseRead(nowNs)), context);
+        reads.addOwn(accepted(changed().requestLeaseRead(nowNs)), context);
     }
 
     /**
@@ -145,7 +147,7 @@ public final class RawNode {
     public void transferLeader(final int targetId) {
         requireLeader();
         if (raft.isLeader()) {
-            accepted(raft.transferLeadership(targetId));
+            accepted(changed().transferLeadership(targetId));
         } else if (raft.membership().isVoter(targetId)) {
             output.forwardTransfer(targetId);
         } else {
@@ -155,29 +157,29 @@ public final class RawNode {
 
     /** Reports that a message could not be sent. A leader then sends to that peer one append at a time, until it gets an answer. */
     public void reportUnreachable(final int peerId) {
-        raft.onPeerUnreachable(peerId);
+        changed().onPeerUnreachable(peerId);
     }
 
     /** Reports whether a {@link MessageType#SNAPSHOT} has arrived. Without this call, a peer whose snapshot is lost never catches up. */
     public void reportSnapshot(final int peerId, final boolean succeeded) {
-        raft.onSnapshotReport(peerId, succeeded);
+        changed().onSnapshotReport(peerId, succeeded);
     }
 
     /** Sets the limit of unacknowledged appends for one member; see {@link Raft#limitInflightAppends}. */
     public boolean limitInflightAppends(final int peerId, final int maxAppends) {
-        return raft.limitInflightAppends(peerId, maxAppends);
+        return changed().limitInflightAppends(peerId, maxAppends);
     }
 
     /** Changes the settings; see {@link Raft#configure}. */
     public void configure(final RaftConfig config) {
-        raft.configure(config);
+        changed().configure(config);
     }
 
     // ---- Work for the owner
 
     /** Returns whether {@link #ready} has work. */
     public boolean hasReady() {
-        output.collect();
+        collect();
         return output.hasWork();
     }
 
@@ -187,7 +189,7 @@ public final class RawNode {
             throw new IllegalStateException("the previous Ready is still open: number=" + openReady.number()
                     + "; pass it to advance or advanceAsync first");
         }
-        output.collect();
+        collect();
         final Ready ready = output.issue(advancedNumber + 1);
         if (ready.mustSync()) {
             writes.add(ready, output.issuedSequence(), status());
@@ -218,6 +220,7 @@ public final class RawNode {
         requireOpen(ready);
         advancedNumber = ready.number();
         openReady = null;
+        changed();
     }
 
     /** Reports that the writes of all batches up to this {@link Ready#number} are durable. */
@@ -231,6 +234,7 @@ public final class RawNode {
 
     /** Applies the next committed change of the members. Returns the new members, which the state machine keeps for its snapshots. */
     public Membership applyConfChange(final Entry entry) {
+        changed();
         final Membership members = deliveries.apply(entry, true);
         reads.trimForwarded(status());
         return members;
@@ -238,6 +242,7 @@ public final class RawNode {
 
     /** Replaces {@link #applyConfChange} if the state machine rejects the change. All nodes must decide alike, from the log alone. */
     public void rejectConfChange(final Entry entry) {
+        changed();
         deliveries.apply(entry, false);
     }
 
@@ -246,8 +251,21 @@ public final class RawNode {
         return raft.status();
     }
 
+    /** Returns the core for an input, after which it must be drained again. */
+    private Raft changed() {
+        isDrained = false;
+        return raft;
+    }
+
+    private void collect() {
+        if (!isDrained) {
+            output.collect();
+            isDrained = true;
+        }
+    }
+
     private void completeWrites(final long readyNumber) {
-        raft.onPersisted(writes.complete(readyNumber));
+        changed().onPersisted(writes.complete(readyNumber));
         log.releasePersisted();
     }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param hardState the state to store, or null if it is unchanged
  * @param snapshot a snapshot to store and to load, or null. It replaces the <em>whole</em> log, in one atomic step
  * @param entries entries to store, after the snapshot. They replace all stored entries from the index of the first one on
- * @param mustSync whether the node waits until these writes are durable. If false, at most the commit index has changed
+ * @param mustSync whether the node waits until these writes are durable. If false, at most the commit index has changed, and the
+ *     storage may skip the batch
  * @param committedEntries entries to apply. Pass each change of the members to {@link RawNode#applyConfChange}
  * @param readStates reads that are confirmed
  * @param droppedReads contexts of the reads that will never be confirmed, because the leader has changed; ask again

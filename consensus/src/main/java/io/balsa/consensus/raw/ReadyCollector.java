@@ -94,12 +94,12 @@ final class ReadyCollector extends Outbox {
 
     @Override
     public void onTermStart(final long index, final long term) {
-        log.put(Entry.of(index, term, Entry.NO_BYTES));
+        log.add(Entry.of(index, term, Entry.NO_BYTES));
     }
 
     @Override
     public void onLeaveJoint(final long index, final long term) {
-        log.put(Entry.of(index, term, ConfChange.of(MembershipChange.leaveJoint())));
+        log.add(Entry.of(index, term, ConfChange.of(MembershipChange.leaveJoint())));
     }
 
     @Override

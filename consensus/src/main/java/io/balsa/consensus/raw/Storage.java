@@ -47,7 +47,7 @@ public interface Storage {
      */
     List<Entry> entries(long fromIndex, long untilIndexExclusive, long maxBytes);
 
-    /** Returns a snapshot with at least this index, for a follower. Returns null if there is none yet; the node then asks again. */
+    /** Returns a snapshot with at least this index, for a follower. Returns null if there is none yet; the node asks again later. */
     @Nullable
     Snapshot snapshot(long minIndex);
 }

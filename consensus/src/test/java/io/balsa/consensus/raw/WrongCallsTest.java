@@ -78,6 +78,7 @@ class WrongCallsTest extends ThreeNodes {
         leader.work();
         leader.storage.createSnapshot(2, MEMBERS, A);
         leader.storage.compact(2);
+        leader.raw.tick();
 
         assertRejected(leader.raw::hasReady, "compact only up to the last applied entry");
     }
