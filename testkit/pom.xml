@@ -11,9 +11,13 @@
 
   <artifactId>balsa-testkit</artifactId>
   <name>Balsa Test Kit</name>
-  <description>Tests the state machine of a service on three simulated nodes under faults.</description>
+  <description>Tests the state machine of a service on three simulated nodes under faults, and the storage of a RawNode.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-consensus</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-core</artifactId>
@@ -26,7 +30,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Only for the annotation UnderFaults. A project that uses it has its own release of JUnit. -->
+    <!-- Only for UnderFaults and StorageContract. A project that uses them has its own release of JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

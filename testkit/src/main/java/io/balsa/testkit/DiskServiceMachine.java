@@ -79,7 +79,7 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
             final Path left = loss == 0 ? null : loss == 1 && olderCopy != null ? olderCopy : folders.copy(own);
             close();
             if (left != null) {
-                RealFolders.delete(own);
+                FolderCopies.delete(own);
                 Files.move(left, own);
             }
         }
@@ -103,7 +103,7 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
     public void writeBatch(final long index, final DirectBuffer record, final int offset, final int length) {
         checked("writeBatch", () -> {
             if (unfinished == null && folders.random().nextInt(BATCHES_PER_COPY) == 0) {
-                RealFolders.delete(olderCopy);
+                FolderCopies.delete(olderCopy);
                 olderCopy = folders.copy(Objects.requireNonNull(folder));
             }
             final ByteBuffer both = ByteBuffer.allocate(Long.BYTES + emptyImage.length + length);

@@ -14,6 +14,15 @@
  *   ChangedTimers    the timers that it starts and stops
  *   Replicas         compares the results of all nodes
  * </pre>
+ *
+ * <p>{@link io.balsa.testkit.StorageContract} tests the storage of a {@code RawNode}. It needs only {@code balsa-consensus} and JUnit.
+ *
+ * <pre>
+ *   StorageContract  the cases, with values from StorageSamples
+ *   StorageTrial     writes and restarts
+ *   StorageModel     what the storage must contain
+ *   StorageCheck     compares the storage with the model
+ * </pre>
  */
 @NullMarked
 package io.balsa.testkit;
