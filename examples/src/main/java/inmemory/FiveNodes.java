@@ -1,0 +1,99 @@
+package inmemory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.raw.ConfChange;
+import io.balsa.consensus.raw.Entry;
+import io.balsa.consensus.raw.MemoryStorage;
+import io.balsa.consensus.raw.Message;
+import io.balsa.consensus.raw.RawNode;
+import io.balsa.consensus.raw.Ready;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+
+/** Five nodes in one thread replicate a list of words. Nodes 4 and 5 join as learners, and then replace 1 and 2. */
+public final class FiveNodes {
+    record Node(RawNode raft, MemoryStorage storage, List<String> words) {}
+
+    final Map<Integer, Node> nodes = new TreeMap<>();
+    private final Queue<Message> network = new ArrayDeque<>();
+
+    FiveNodes() {
+        for (int id = 1; id <= 5; id++) {
+            // Nodes that join later also start with the first members. The log brings them up to date.
+            final MemoryStorage storage = new MemoryStorage(Membership.ofVoters(1, 2, 3));
+            final RawNode raft = new RawNode(RaftConfig.builder(id).build(), storage);
+            nodes.put(id, new Node(raft, storage, new ArrayList<>()));
+        }
+    }
+
+    /** Prints what node 3 knows after each step, and at the end the words of all nodes. */
+    public static void main(final String[] args) {
+        new FiveNodes().run();
+    }
+
+    void run() {
+        // Any member takes proposals: a follower forwards them to its leader.
+        final RawNode raft = nodes.get(3).raft;
+        nodes.get(1).raft.campaign();
+        settle("elected", raft);
+
+        raft.propose("one".getBytes(UTF_8));
+        raft.proposeConfChange(ConfChange.of(MembershipChange.builder().addLearner(4).addLearner(5).build()));
+        settle("joined", raft);
+
+        // Several operations form one joint change. This one removes the leader, so the others elect a new one.
+        final MembershipChange.Builder swap = MembershipChange.builder();
+        swap.addVoter(4).addVoter(5).remove(1).remove(2);
+        raft.propose("two".getBytes(UTF_8));
+        raft.proposeConfChange(ConfChange.of(swap.build()));
+        settle("replaced", raft);
+
+        raft.propose("three".getBytes(UTF_8));
+        settle("written", raft);
+        nodes.forEach((id, node) -> System.out.println("node " + id + " has " + node.words));
+    }
+
+    /** Runs for several election timeouts. A real program ticks every 100 ms, and repeats proposals that get lost. */
+    private void settle(final String step, final RawNode observer) {
+        for (int tick = 0; tick < 100; tick++) {
+            for (final Node node : nodes.values()) {
+                node.raft.tick();
+                handleReady(node);
+            }
+            while (!network.isEmpty()) {
+                final Message message = network.remove();
+                final Node receiver = nodes.get(message.to());
+                receiver.raft.step(message);
+                handleReady(receiver);
+            }
+        }
+        final RaftStatus status = observer.status();
+        System.out.println(step + ": leader=" + status.leaderId() + " " + status.membership());
+    }
+
+    /** Sends, stores and applies. No node compacts its log, so no batch contains a snapshot. */
+    private void handleReady(final Node node) {
+        while (node.raft.hasReady()) {
+            final Ready ready = node.raft.ready();
+            network.addAll(ready.messages());
+            node.storage.save(ready);
+            for (final Entry entry : ready.committedEntries()) {
+                if (entry.confChange() != null) {
+                    node.raft.applyConfChange(entry);
+                } else if (entry.data().length > 0) { // The first entry of each leader is empty.
+                    node.words.add(new String(entry.data(), UTF_8));
+                }
+            }
+            node.raft.advance(ready);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package inmemory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.balsa.consensus.membership.Membership;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FiveNodesTest {
+    @Test
+    void shouldMoveTheWordsToTheNewMembers() {
+        final FiveNodes example = new FiveNodes();
+
+        example.run();
+
+        for (int id = 3; id <= 5; id++) {
+            final FiveNodes.Node node = example.nodes.get(id);
+            assertEquals(List.of("one", "two", "three"), node.words());
+            assertEquals(Membership.ofVoters(3, 4, 5), node.raft().status().membership());
+        }
+        assertEquals(List.of("one", "two"), example.nodes.get(1).words());
+        assertEquals(List.of("one", "two"), example.nodes.get(2).words());
+    }
+}
