@@ -47,7 +47,8 @@ public final class FiveNodes {
         settle("elected", raft);
 
         raft.propose("one".getBytes(UTF_8));
-        raft.proposeConfChange(ConfChange.of(MembershipChange.builder().addLearner(4).addLearner(5).build()));
+        raft.proposeConfChange(ConfChange.of(
+                MembershipChange.builder().addLearner(4).addLearner(5).build()));
         settle("joined", raft);
 
         // Several operations form one joint change. This one removes the leader, so the others elect a new one.

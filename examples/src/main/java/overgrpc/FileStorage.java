@@ -41,7 +41,8 @@ final class FileStorage implements Storage, Closeable {
         lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
         try {
             if (lock.tryLock() == null) {
-                throw new IOException("another process uses the log: directory=" + directory + "; give each node its own");
+                throw new IOException(
+                        "another process uses the log: directory=" + directory + "; give each node its own");
             }
             file.read().forEach(this::replay);
             // This removes a torn record. It also makes a record durable that a killed process wrote but did not sync.
@@ -104,22 +105,34 @@ final class FileStorage implements Storage, Closeable {
     }
 
     @Override
-    public HardState hardState() { return memory.hardState(); }
+    public HardState hardState() {
+        return memory.hardState();
+    }
 
     @Override
-    public long appliedIndex() { return memory.appliedIndex(); }
+    public long appliedIndex() {
+        return memory.appliedIndex();
+    }
 
     @Override
-    public Membership membership() { return memory.membership(); }
+    public Membership membership() {
+        return memory.membership();
+    }
 
     @Override
-    public long firstIndex() { return memory.firstIndex(); }
+    public long firstIndex() {
+        return memory.firstIndex();
+    }
 
     @Override
-    public long lastIndex() { return memory.lastIndex(); }
+    public long lastIndex() {
+        return memory.lastIndex();
+    }
 
     @Override
-    public long term(final long index) { return memory.term(index); }
+    public long term(final long index) {
+        return memory.term(index);
+    }
 
     @Override
     public List<Entry> entries(final long fromIndex, final long untilIndexExclusive, final long maxBytes) {
@@ -127,8 +140,12 @@ final class FileStorage implements Storage, Closeable {
     }
 
     @Override
-    public @Nullable Snapshot snapshot(final long minIndex) { return memory.snapshot(minIndex); }
+    public @Nullable Snapshot snapshot(final long minIndex) {
+        return memory.snapshot(minIndex);
+    }
 
     @Override
-    public void close() throws IOException { lock.close(); }
+    public void close() throws IOException {
+        lock.close();
+    }
 }

@@ -62,9 +62,18 @@ public final class Node implements Transport.Listener {
             System.out.println(USAGE);
             return;
         }
-        final List<Integer> ports = Stream.of(args).skip(2).filter(Node::isPort).map(Integer::valueOf).distinct().toList();
-        if (args.length != 5 || !args[0].matches("[123]") || !Files.isDirectory(Path.of(args[1])) || ports.size() != 3) {
-            System.err.println("expected an id, an existing directory and three different ports: found=" + List.of(args) + "\n" + USAGE);
+        final List<Integer> ports = Stream.of(args)
+                .skip(2)
+                .filter(Node::isPort)
+                .map(Integer::valueOf)
+                .distinct()
+                .toList();
+        if (args.length != 5
+                || !args[0].matches("[123]")
+                || !Files.isDirectory(Path.of(args[1]))
+                || ports.size() != 3) {
+            System.err.println("expected an id, an existing directory and three different ports: found=" + List.of(args)
+                    + "\n" + USAGE);
             System.exit(2);
         }
         final int id = Integer.parseInt(args[0]);
@@ -132,7 +141,9 @@ public final class Node implements Transport.Listener {
             apply(entry);
         }
         raft.advance(ready);
-        if (ready.softState() != null || ready.snapshot() != null || !ready.committedEntries().isEmpty()) {
+        if (ready.softState() != null
+                || ready.snapshot() != null
+                || !ready.committedEntries().isEmpty()) {
             System.out.println("leader=" + raft.status().leaderId() + " " + store.summary());
         }
     }

@@ -21,7 +21,8 @@ final class NodeProcess {
     private final Process process;
     private volatile State state = new State(0, "starting");
 
-    NodeProcess(final int id, final Path directory, final List<Integer> ports, final PrintStream out) throws IOException {
+    NodeProcess(final int id, final Path directory, final List<Integer> ports, final PrintStream out)
+            throws IOException {
         this.id = id;
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -35,7 +36,8 @@ final class NodeProcess {
 
     State state() throws IOException {
         if (!process.isAlive()) {
-            throw new IOException("a node has ended: id=" + id + ", exitCode=" + process.exitValue() + "; see its output");
+            throw new IOException(
+                    "a node has ended: id=" + id + ", exitCode=" + process.exitValue() + "; see its output");
         }
         return state;
     }

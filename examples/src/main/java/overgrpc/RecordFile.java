@@ -56,7 +56,8 @@ final class RecordFile {
             offset += HEADER_BYTES + content.remaining();
         }
         if (offset == 0 || IntStream.range(offset, file.limit()).anyMatch(later -> contentAt(file, later) != null)) {
-            throw new IOException("the log is damaged: file=" + path + ", offset=" + offset + "; this node must not rejoin with its old id");
+            throw new IOException("the log is damaged: file=" + path + ", offset=" + offset
+                    + "; this node must not rejoin with its old id");
         }
         return records;
     }

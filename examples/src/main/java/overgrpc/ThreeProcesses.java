@@ -80,7 +80,9 @@ public final class ThreeProcesses {
 
     /** Writes keys, and waits until all running nodes have the expected state. Returns the id of their leader. */
     private int write(final int firstKey, final int lastKey) throws IOException, InterruptedException {
-        final List<String> commands = IntStream.rangeClosed(firstKey, lastKey).mapToObj(key -> "key" + key + "=" + key * key).toList();
+        final List<String> commands = IntStream.rangeClosed(firstKey, lastKey)
+                .mapToObj(key -> "key" + key + "=" + key * key)
+                .toList();
         commands.forEach(expected::apply);
         final long startNs = System.nanoTime();
         long nextProposalNs = startNs;
@@ -89,7 +91,8 @@ public final class ThreeProcesses {
             final NodeProcess.State state = states.get(0);
             if (states.stream().allMatch(state::equals) && nodes.containsKey(state.leaderId())) {
                 if (state.summary().equals(expected.summary())) {
-                    out.println("nodes " + nodes.keySet() + " agree: leader=" + state.leaderId() + " " + state.summary());
+                    out.println(
+                            "nodes " + nodes.keySet() + " agree: leader=" + state.leaderId() + " " + state.summary());
                     return state.leaderId();
                 }
                 // An election can lose proposals. A repetition is harmless here, because each key gets only one value.
@@ -100,7 +103,8 @@ public final class ThreeProcesses {
             }
             Thread.sleep(20);
         }
-        throw new IOException("the nodes do not agree: expected=" + expected.summary() + ", found=" + states() + "; their logs are in " + root);
+        throw new IOException("the nodes do not agree: expected=" + expected.summary() + ", found=" + states()
+                + "; their logs are in " + root);
     }
 
     private List<NodeProcess.State> states() throws IOException {
@@ -113,8 +117,12 @@ public final class ThreeProcesses {
 
     /** Stays below the ports of outgoing connections. One of those could take the port of the killed node. */
     static List<Integer> freePorts() {
-        final int first = 10_000 + 3 * (int) (ProcessHandle.current().pid() % 600);
-        return IntStream.range(first, 32_768).filter(ThreeProcesses::isFree).limit(3).boxed().toList();
+        final int first = 10_000 + 10 * (int) (ProcessHandle.current().pid() % 199);
+        return IntStream.range(first, 32_768)
+                .filter(ThreeProcesses::isFree)
+                .limit(3)
+                .boxed()
+                .toList();
     }
 
     private static boolean isFree(final int port) {

@@ -69,7 +69,9 @@ final class Transport implements AutoCloseable {
     Transport(final int nodeId, final List<Integer> ports, final Listener listener) throws IOException {
         this.listener = listener;
         server = NettyServerBuilder.forAddress(address(ports.get(nodeId - 1)))
-                .addService(ServerServiceDefinition.builder(SERVICE).addMethod(STEP, ServerCalls.asyncUnaryCall(this::receive)).build())
+                .addService(ServerServiceDefinition.builder(SERVICE)
+                        .addMethod(STEP, ServerCalls.asyncUnaryCall(this::receive))
+                        .build())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .directExecutor()
                 .build()
@@ -113,7 +115,8 @@ final class Transport implements AutoCloseable {
         private final Thread sender;
 
         Peer(final int port) {
-            channel = NettyChannelBuilder.forAddress(address(port)).usePlaintext().build();
+            channel =
+                    NettyChannelBuilder.forAddress(address(port)).usePlaintext().build();
             sender = new Thread(this::sendAll, "sender-" + port);
         }
 
@@ -141,7 +144,8 @@ final class Transport implements AutoCloseable {
         }
     }
 
-    private record Marshaller<T>(Function<T, byte[]> encoder, Function<byte[], T> decoder) implements MethodDescriptor.Marshaller<T> {
+    private record Marshaller<T>(Function<T, byte[]> encoder, Function<byte[], T> decoder)
+            implements MethodDescriptor.Marshaller<T> {
         @Override
         public InputStream stream(final T value) {
             return new ByteArrayInputStream(encoder.apply(value));

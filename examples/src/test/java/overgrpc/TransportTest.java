@@ -21,7 +21,8 @@ class TransportTest implements Transport.Listener {
 
     @Test
     void shouldReportWhetherEachMessageHasArrived() throws Exception {
-        try (Transport first = new Transport(1, ports, this); Transport second = new Transport(2, ports, this)) {
+        try (Transport first = new Transport(1, ports, this);
+                Transport second = new Transport(2, ports, this)) {
             first.trySend(heartbeat(1, 2));
             assertTrue(outcomes.take());
             second.trySend(heartbeat(2, 1));
@@ -36,7 +37,8 @@ class TransportTest implements Transport.Listener {
     void shouldRefuseMessagesWhenTheQueueIsFull() throws Exception {
         try (Transport transport = new Transport(1, ports, this)) {
             // The sender takes at most two messages, and then waits for room for an outcome.
-            assertFalse(IntStream.range(0, Transport.MAX_QUEUED_MESSAGES + 3).allMatch(i -> transport.trySend(heartbeat(1, 3))));
+            assertFalse(IntStream.range(0, Transport.MAX_QUEUED_MESSAGES + 3)
+                    .allMatch(i -> transport.trySend(heartbeat(1, 3))));
             assertTrue(transport.trySend(heartbeat(1, 2)));
         }
     }

@@ -39,14 +39,20 @@ final class StorageCheck {
     private void checkHardState() {
         final HardState found = call("hardState()", storage::hardState);
         equal("the term of the hard state is wrong", model.hardState().term(), found.term());
-        equal("the vote is wrong, so the node could vote twice in a term, or not at all", model.hardState().vote(), found.vote());
+        equal(
+                "the vote is wrong, so the node could vote twice in a term, or not at all",
+                model.hardState().vote(),
+                found.vote());
         atLeast("a commit index with mustSync is lost", model.syncedCommit(), found.commit());
         atMost("the commit index is above the stored one", model.commitIndex(), found.commit());
     }
 
     private void checkSnapshot() {
         final Snapshot expected = model.snapshot();
-        equal("appliedIndex() is not the index of the newest snapshot", model.appliedIndex(), call("appliedIndex()", storage::appliedIndex));
+        equal(
+                "appliedIndex() is not the index of the newest snapshot",
+                model.appliedIndex(),
+                call("appliedIndex()", storage::appliedIndex));
         equal(
                 "membership() does not return the members at appliedIndex()",
                 expected == null ? StorageSamples.FIRST_MEMBERS : expected.membership(),
@@ -54,12 +60,18 @@ final class StorageCheck {
         if (expected != null) {
             for (final long minIndex : new long[] {expected.index(), 1}) {
                 final Snapshot found = awaitSnapshot(minIndex);
-                equalBytes("snapshot(" + minIndex + ") lacks the data of the newest snapshot", expected.data(), found.data());
+                equalBytes(
+                        "snapshot(" + minIndex + ") lacks the data of the newest snapshot",
+                        expected.data(),
+                        found.data());
                 equal("snapshot(" + minIndex + ") is not the newest snapshot", expected, found);
             }
         }
         final long tooHigh = model.appliedIndex() + 1;
-        equal("snapshot(" + tooHigh + ") returns a snapshot although none has reached that index", null, snapshot(tooHigh).orElse(null));
+        equal(
+                "snapshot(" + tooHigh + ") returns a snapshot although none has reached that index",
+                null,
+                snapshot(tooHigh).orElse(null));
     }
 
     /** A storage may prepare its snapshot in the background. */
@@ -71,8 +83,10 @@ final class StorageCheck {
             found = snapshot(minIndex);
         }
         return found.orElseThrow(() -> difference(
-                "snapshot(" + minIndex + ") returns nothing for " + SNAPSHOT_TIMEOUT.toSeconds() + " s, so a follower cannot catch up",
-                model.snapshot(), null));
+                "snapshot(" + minIndex + ") returns nothing for " + SNAPSHOT_TIMEOUT.toSeconds()
+                        + " s, so a follower cannot catch up",
+                model.snapshot(),
+                null));
     }
 
     private Optional<Snapshot> snapshot(final long minIndex) {
@@ -82,17 +96,29 @@ final class StorageCheck {
     private void checkLog() {
         final long first = call("firstIndex()", storage::firstIndex);
         final long last = call("lastIndex()", storage::lastIndex);
-        atLeast("firstIndex() is too low; the log starts at 1, or after a received snapshot", model.baseIndex() + 1, first);
-        atMost("firstIndex() is too high; the log has lost entries that no snapshot contains", model.appliedIndex() + 1, first);
+        atLeast(
+                "firstIndex() is too low; the log starts at 1, or after a received snapshot",
+                model.baseIndex() + 1,
+                first);
+        atMost(
+                "firstIndex() is too high; the log has lost entries that no snapshot contains",
+                model.appliedIndex() + 1,
+                first);
         atLeast("lastIndex() is too low; the end of the log is lost", model.lastIndex(), last);
-        atMost("lastIndex() is too high; new entries cut the old suffix, and a received snapshot replaces the whole log", model.lastIndex(), last);
+        atMost(
+                "lastIndex() is too high; new entries cut the old suffix, and a received snapshot replaces the whole log",
+                model.lastIndex(),
+                last);
         checkTerm(first - 1, "the term before the first entry");
         for (long index = first; index <= last; index++) {
             checkTerm(index, "the term of the stored entry");
             checkEntries(index, index + 1, Long.MAX_VALUE);
         }
         if (first > 1) {
-            equal("entries() must be empty from the deleted index " + (first - 1), List.of(), entries(first - 1, last + 1, Long.MAX_VALUE));
+            equal(
+                    "entries() must be empty from the deleted index " + (first - 1),
+                    List.of(),
+                    entries(first - 1, last + 1, Long.MAX_VALUE));
         }
         checkEarlierResult();
         if (first <= last) {
@@ -138,7 +164,10 @@ final class StorageCheck {
             checkEntry(call, model.entry(index++), entry);
         }
         if (found.size() > 1) {
-            atMost(call + " exceeds the limit for the sum of Entry.sizeBytes()", maxBytes, found.stream().mapToLong(Entry::sizeBytes).sum());
+            atMost(
+                    call + " exceeds the limit for the sum of Entry.sizeBytes()",
+                    maxBytes,
+                    found.stream().mapToLong(Entry::sizeBytes).sum());
         }
         return found;
     }
@@ -153,7 +182,10 @@ final class StorageCheck {
         equalBytes(problem + "data", expected.data(), found.data());
         equalBytes(problem + "context", expected.context(), found.context());
         if (expected.confChange() != null && found.confChange() != null) {
-            equalBytes(problem + "context in its change", expected.confChange().context(), found.confChange().context());
+            equalBytes(
+                    problem + "context in its change",
+                    expected.confChange().context(),
+                    found.confChange().context());
         }
         throw difference(problem + "change of the members", expected.confChange(), found.confChange());
     }
@@ -163,7 +195,8 @@ final class StorageCheck {
     }
 
     private static String describe(final long from, final long until, final long maxBytes) {
-        return "entries(" + from + ", " + until + ", " + (maxBytes == Long.MAX_VALUE ? "Long.MAX_VALUE" : maxBytes) + ")";
+        return "entries(" + from + ", " + until + ", " + (maxBytes == Long.MAX_VALUE ? "Long.MAX_VALUE" : maxBytes)
+                + ")";
     }
 
     private static <T> T call(final String call, final Supplier<T> method) {
@@ -188,7 +221,8 @@ final class StorageCheck {
     }
 
     private static String hex(final byte[] bytes, final int offset) {
-        return "[" + HexFormat.of().formatHex(bytes, offset, Math.min(bytes.length, offset + SHOWN_BYTES)) + "] of " + bytes.length + " bytes";
+        return "[" + HexFormat.of().formatHex(bytes, offset, Math.min(bytes.length, offset + SHOWN_BYTES)) + "] of "
+                + bytes.length + " bytes";
     }
 
     private static void atLeast(final String problem, final long min, final long found) {
@@ -203,7 +237,8 @@ final class StorageCheck {
         }
     }
 
-    private static AssertionError difference(final String problem, final @Nullable Object expected, final @Nullable Object found) {
+    private static AssertionError difference(
+            final String problem, final @Nullable Object expected, final @Nullable Object found) {
         return new AssertionError(problem + ": expected=" + expected + ", found=" + found);
     }
 }

@@ -104,7 +104,11 @@ public abstract class StorageContract<S extends Storage> {
 
     @Test
     final void shouldLoseAtMostTheCommitIndexWithoutASync() {
-        check(trial -> trial.vote(1, 2).append(1, 3, 1).commit(1, true).commit(3, false).append(4, 4, 1));
+        check(trial -> trial.vote(1, 2)
+                .append(1, 3, 1)
+                .commit(1, true)
+                .commit(3, false)
+                .append(4, 4, 1));
     }
 
     /** Keys in decimal or little-endian form are in the wrong order from index 10, 128 or 256 on. */
@@ -180,7 +184,13 @@ public abstract class StorageContract<S extends Storage> {
 
     @Test
     final void shouldKeepTheVoteAndLaterEntriesWhenCompacting() {
-        check(trial -> trial.append(1, 4, 1).vote(2, 3).append(5, 9, 2).commit(6, true).compact(4).compact(6).append(7, 7, 3));
+        check(trial -> trial.append(1, 4, 1)
+                .vote(2, 3)
+                .append(5, 9, 2)
+                .commit(6, true)
+                .compact(4)
+                .compact(6)
+                .append(7, 7, 3));
     }
 
     @Test

@@ -58,7 +58,8 @@ final class StorageModel {
         return Math.max(hardState.commit(), appliedIndex());
     }
 
-    @Nullable Snapshot snapshot() {
+    @Nullable
+    Snapshot snapshot() {
         return snapshot;
     }
 

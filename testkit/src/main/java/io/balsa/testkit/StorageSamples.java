@@ -47,7 +47,11 @@ final class StorageSamples {
     }
 
     static Snapshot snapshot(final long index, final long term) {
-        return new Snapshot(index, term, MEMBERSHIPS.get((int) (index % MEMBERSHIPS.size())), bytes(index, 1 + (int) (index * 37 % 100)));
+        return new Snapshot(
+                index,
+                term,
+                MEMBERSHIPS.get((int) (index % MEMBERSHIPS.size())),
+                bytes(index, 1 + (int) (index * 37 % 100)));
     }
 
     static byte[] bytes(final long seed, final int length) {
@@ -57,6 +61,12 @@ final class StorageSamples {
     }
 
     private static MembershipChange jointChange(final Transition transition) {
-        return MembershipChange.builder().remove(2).addLearner(3).addVoter(4).addLearner(5).transition(transition).build();
+        return MembershipChange.builder()
+                .remove(2)
+                .addLearner(3)
+                .addVoter(4)
+                .addLearner(5)
+                .transition(transition)
+                .build();
     }
 }

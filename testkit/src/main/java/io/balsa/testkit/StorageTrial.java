@@ -52,7 +52,8 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
     }
 
     StorageTrial<S> commit(final long index, final boolean mustSync) {
-        return save(new HardState(model.hardState().term(), model.hardState().vote(), index), null, List.of(), mustSync);
+        return save(
+                new HardState(model.hardState().term(), model.hardState().vote(), index), null, List.of(), mustSync);
     }
 
     StorageTrial<S> append(final long firstIndex, final long lastIndex, final long term) {
@@ -65,15 +66,23 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
     }
 
     private @Nullable HardState stateIfNew(final long term) {
-        return term > model.hardState().term() ? new HardState(term, 0, model.hardState().commit()) : null;
+        return term > model.hardState().term()
+                ? new HardState(term, 0, model.hardState().commit())
+                : null;
     }
 
-    StorageTrial<S> save(final @Nullable HardState state, final @Nullable Snapshot snapshot, final List<Entry> entries) {
+    StorageTrial<S> save(
+            final @Nullable HardState state, final @Nullable Snapshot snapshot, final List<Entry> entries) {
         return save(state, snapshot, entries, true);
     }
 
-    private StorageTrial<S> save(final @Nullable HardState state, final @Nullable Snapshot snapshot, final List<Entry> entries, final boolean mustSync) {
-        final Ready ready = new Ready(++readyNumber, List.of(), state, snapshot, entries, mustSync, List.of(), List.of(), List.of(), null);
+    private StorageTrial<S> save(
+            final @Nullable HardState state,
+            final @Nullable Snapshot snapshot,
+            final List<Entry> entries,
+            final boolean mustSync) {
+        final Ready ready = new Ready(
+                ++readyNumber, List.of(), state, snapshot, entries, mustSync, List.of(), List.of(), List.of(), null);
         model.save(ready);
         step(describe(ready), () -> contract.save(opened().storage, ready));
         return restart(afterEachWrite);
@@ -96,7 +105,8 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
             step("crash: open the files as they were before close()", () -> {
                 final Path copy = FolderCopies.copy(directory, directory.resolveSibling("crash"));
                 close();
-                FolderCopies.delete(directory); Files.move(copy, directory);
+                FolderCopies.delete(directory);
+                Files.move(copy, directory);
                 open();
             });
         }
@@ -124,7 +134,10 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
             }
             case 9 -> {
                 final long index = random.nextLong(commit, next + 4) + 1;
-                save(stateIfNew(term + 1), StorageSamples.snapshot(index, term + 1), StorageSamples.commands(index + 1, index + random.nextInt(3), term + 1));
+                save(
+                        stateIfNew(term + 1),
+                        StorageSamples.snapshot(index, term + 1),
+                        StorageSamples.commands(index + 1, index + random.nextInt(3), term + 1));
             }
             case 10 -> restart(Restart.CLEAN);
             default -> restart(Restart.CRASH);
@@ -160,13 +173,19 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
             opened().check.run();
         } catch (final Throwable e) {
             final String problem = e instanceof AssertionError ? e.getMessage() : "the last step has failed: " + e;
-            throw new AssertionError(problem + "\nafter these steps of " + directory.getFileName() + ":\n  " + String.join("\n  ", steps), e);
+            throw new AssertionError(
+                    problem + "\nafter these steps of " + directory.getFileName() + ":\n  "
+                            + String.join("\n  ", steps),
+                    e);
         }
     }
 
     private static String describe(final Ready ready) {
-        final StringJoiner parts = new StringJoiner(", ", "save ", ready.mustSync() ? "" : " without mustSync").setEmptyValue("save an empty batch");
-        Stream.of(ready.hardState(), ready.snapshot()).filter(Objects::nonNull).forEach(part -> parts.add(part.toString()));
+        final StringJoiner parts = new StringJoiner(", ", "save ", ready.mustSync() ? "" : " without mustSync")
+                .setEmptyValue("save an empty batch");
+        Stream.of(ready.hardState(), ready.snapshot())
+                .filter(Objects::nonNull)
+                .forEach(part -> parts.add(part.toString()));
         if (!ready.entries().isEmpty()) {
             final Entry last = ready.entries().get(ready.entries().size() - 1);
             parts.add("entries " + ready.entries().get(0).index() + " to " + last.index() + " of term " + last.term());

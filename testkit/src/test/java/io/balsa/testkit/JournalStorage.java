@@ -93,16 +93,23 @@ final class JournalStorage implements Storage, Closeable {
     private long preparedIndex;
     private boolean isReplaying = true;
 
-    JournalStorage(final Trait trait, final List<Consumer<JournalStorage>> writes, final Path directory, final Membership firstMembers) throws IOException {
+    JournalStorage(
+            final Trait trait,
+            final List<Consumer<JournalStorage>> writes,
+            final Path directory,
+            final Membership firstMembers)
+            throws IOException {
         this.trait = trait;
         this.writes = writes;
         this.firstMembers = firstMembers;
         final Path file = Files.createDirectories(directory.resolve("log")).resolve("journal");
         if (Files.exists(file)) {
-            Files.readAllLines(file).forEach(line -> writes.get(Integer.parseInt(line)).accept(this));
+            Files.readAllLines(file)
+                    .forEach(line -> writes.get(Integer.parseInt(line)).accept(this));
         }
         isReplaying = false;
-        journal = Files.newBufferedWriter(file, CREATE, trait == Trait.OVERWRITES_JOURNAL_AFTER_RESTART ? TRUNCATE_EXISTING : APPEND);
+        journal = Files.newBufferedWriter(
+                file, CREATE, trait == Trait.OVERWRITES_JOURNAL_AFTER_RESTART ? TRUNCATE_EXISTING : APPEND);
     }
 
     void save(final Ready ready) throws IOException {
@@ -127,7 +134,8 @@ final class JournalStorage implements Storage, Closeable {
     private void applyBatch(final Ready ready) {
         applySnapshot(ready.snapshot());
         for (final Entry entry : ready.entries()) {
-            if (trait == Trait.PREFERS_ENTRY_OF_HIGHER_TERM && log.getOrDefault(entry.index(), entry).term() > entry.term()) {
+            if (trait == Trait.PREFERS_ENTRY_OF_HIGHER_TERM
+                    && log.getOrDefault(entry.index(), entry).term() > entry.term()) {
                 continue;
             }
             if (trait != (isReplaying ? Trait.KEEPS_SUFFIX_AFTER_RESTART : Trait.KEEPS_SUFFIX_IN_MEMORY)) {
@@ -153,12 +161,13 @@ final class JournalStorage implements Storage, Closeable {
     }
 
     private void applyCompaction(final Snapshot own) {
-        final long index = switch (trait) {
-            case KEEPS_TWO_COMPACTED_ENTRIES -> Math.max(baseIndex, own.index() - 2);
-            case KEEPS_COMPACTED_ENTRIES_AFTER_RESTART -> isReplaying ? baseIndex : own.index();
-            case COMPACTS_ONE_TOO_MANY -> Math.min(lastIndex(), own.index() + 1);
-            default -> own.index();
-        };
+        final long index =
+                switch (trait) {
+                    case KEEPS_TWO_COMPACTED_ENTRIES -> Math.max(baseIndex, own.index() - 2);
+                    case KEEPS_COMPACTED_ENTRIES_AFTER_RESTART -> isReplaying ? baseIndex : own.index();
+                    case COMPACTS_ONE_TOO_MANY -> Math.min(lastIndex(), own.index() + 1);
+                    default -> own.index();
+                };
         snapshot = own;
         baseTerm = isReplaying && trait == Trait.LOSES_TERM_OF_COMPACTED_ENTRY ? 0 : term(index);
         baseIndex = index;
@@ -171,9 +180,12 @@ final class JournalStorage implements Storage, Closeable {
     private HardState replayed(final HardState next) {
         return switch (trait) {
             case LOSES_VOTE_AT_RESTART -> new HardState(next.term(), 0, next.commit());
-            case SKIPS_CHANGE_OF_VOTE_ALONE -> next.term() == state.term() && next.commit() == state.commit() ? state : next;
-            case SKIPS_CHANGE_OF_COMMIT_ALONE -> next.term() == state.term() && next.vote() == state.vote() ? state : next;
-            case KEEPS_VOTE_IN_NEW_TERM -> next.vote() == 0 ? new HardState(next.term(), state.vote(), next.commit()) : next;
+            case SKIPS_CHANGE_OF_VOTE_ALONE ->
+                next.term() == state.term() && next.commit() == state.commit() ? state : next;
+            case SKIPS_CHANGE_OF_COMMIT_ALONE ->
+                next.term() == state.term() && next.vote() == state.vote() ? state : next;
+            case KEEPS_VOTE_IN_NEW_TERM ->
+                next.vote() == 0 ? new HardState(next.term(), state.vote(), next.commit()) : next;
             case STORES_TERM_AS_INT -> new HardState((int) next.term(), next.vote(), next.commit());
             default -> next;
         };
@@ -183,7 +195,9 @@ final class JournalStorage implements Storage, Closeable {
         return new Entry(
                 entry.index(),
                 entry.term(),
-                trait == Trait.STORES_LENGTH_AS_SHORT ? Arrays.copyOf(entry.data(), entry.data().length & 0xFFFF) : entry.data(),
+                trait == Trait.STORES_LENGTH_AS_SHORT
+                        ? Arrays.copyOf(entry.data(), entry.data().length & 0xFFFF)
+                        : entry.data(),
                 trait == Trait.DROPS_CONTEXT ? new byte[0] : entry.context(),
                 entry.confChange() == null ? null : replayed(entry.confChange()));
     }
@@ -200,7 +214,8 @@ final class JournalStorage implements Storage, Closeable {
     @Override
     public HardState hardState() {
         return switch (trait) {
-            case RAISES_COMMIT_TO_SNAPSHOT -> new HardState(state.term(), state.vote(), Math.max(state.commit(), appliedIndex()));
+            case RAISES_COMMIT_TO_SNAPSHOT ->
+                new HardState(state.term(), state.vote(), Math.max(state.commit(), appliedIndex()));
             case COMMITS_WHOLE_LOG -> new HardState(state.term(), state.vote(), lastIndex());
             default -> state;
         };
@@ -208,13 +223,16 @@ final class JournalStorage implements Storage, Closeable {
 
     @Override
     public long appliedIndex() {
-        return Math.max(snapshot == null ? 0 : snapshot.index(), trait == Trait.REPORTS_COMMIT_AS_APPLIED ? state.commit() : 0);
+        return Math.max(
+                snapshot == null ? 0 : snapshot.index(), trait == Trait.REPORTS_COMMIT_AS_APPLIED ? state.commit() : 0);
     }
 
     @Override
     public Membership membership() {
         final Membership members = snapshot == null ? firstMembers : snapshot.membership();
-        return trait == Trait.FLATTENS_JOINT_MEMBERSHIP && members.isJoint() ? MembershipChanger.leaveJoint(members) : members;
+        return trait == Trait.FLATTENS_JOINT_MEMBERSHIP && members.isJoint()
+                ? MembershipChanger.leaveJoint(members)
+                : members;
     }
 
     @Override
@@ -242,7 +260,8 @@ final class JournalStorage implements Storage, Closeable {
         }
         final List<Entry> found = new ArrayList<>();
         long bytes = 0;
-        for (final Entry entry : log.subMap(from, true, until, trait == Trait.INCLUDES_END_OF_RANGE).values()) {
+        for (final Entry entry : log.subMap(from, true, until, trait == Trait.INCLUDES_END_OF_RANGE)
+                .values()) {
             bytes += trait == Trait.COUNTS_ONLY_DATA ? entry.data().length : entry.sizeBytes();
             if (bytes > maxBytes && (!found.isEmpty() || trait == Trait.OMITS_LARGE_FIRST_ENTRY)) {
                 break;
@@ -251,7 +270,10 @@ final class JournalStorage implements Storage, Closeable {
         }
         return switch (trait) {
             case RETURNS_ONE_ENTRY_AT_A_TIME -> found.subList(0, 1);
-            case SORTS_KEYS_AS_TEXT -> found.stream().sorted(Comparator.comparing(entry -> "log/" + entry.index())).toList();
+            case SORTS_KEYS_AS_TEXT ->
+                found.stream()
+                        .sorted(Comparator.comparing(entry -> "log/" + entry.index()))
+                        .toList();
             case RETURNS_LIVE_VIEW -> view(from, found.size());
             default -> found;
         };
@@ -280,7 +302,9 @@ final class JournalStorage implements Storage, Closeable {
             preparedIndex = minIndex;
             return null;
         }
-        return trait == Trait.DROPS_DATA_OF_SNAPSHOT ? new Snapshot(snapshot.index(), snapshot.term(), snapshot.membership(), new byte[0]) : snapshot;
+        return trait == Trait.DROPS_DATA_OF_SNAPSHOT
+                ? new Snapshot(snapshot.index(), snapshot.term(), snapshot.membership(), new byte[0])
+                : snapshot;
     }
 
     @Override

@@ -45,13 +45,24 @@ class StorageContractTest {
     @MethodSource("mistakes")
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldFindMistakeInANamedCase(final Trait mistake) {
-        assertThatThrownBy(() -> runNamedCases(mistake)).isInstanceOf(AssertionError.class).hasMessageContaining(mistake.report);
+        assertThatThrownBy(() -> runNamedCases(mistake))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(mistake.report);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"LOSES_VOTE_AT_RESTART", "KEEPS_SUFFIX_AFTER_RESTART", "KEEPS_LOG_AFTER_SNAPSHOT", "FLUSHES_ONLY_AT_CLOSE", "COMPACTS_WHOLE_LOG", "DROPS_V1"})
+    @EnumSource(
+            names = {
+                "LOSES_VOTE_AT_RESTART",
+                "KEEPS_SUFFIX_AFTER_RESTART",
+                "KEEPS_LOG_AFTER_SNAPSHOT",
+                "FLUSHES_ONLY_AT_CLOSE",
+                "COMPACTS_WHOLE_LOG",
+                "DROPS_V1"
+            })
     void shouldFindMistakeWithRandomWrites(final Trait mistake) {
-        assertThatThrownBy(() -> contract(mistake).shouldAgreeWithTheModelAfterRandomWrites()).hasMessageContainingAll(mistake.report, "steps of seed-");
+        assertThatThrownBy(() -> contract(mistake).shouldAgreeWithTheModelAfterRandomWrites())
+                .hasMessageContainingAll(mistake.report, "steps of seed-");
     }
 
     @ParameterizedTest
@@ -85,7 +96,10 @@ class StorageContractTest {
         protected void save(final MemoryStorage storage, final Ready ready) {
             storage.save(ready);
             // The contract must demand only states from which a node can start.
-            assertThat(new RawNode(RaftConfig.builder(1).build(), storage).status().lastIndex()).isEqualTo(storage.lastIndex());
+            assertThat(new RawNode(RaftConfig.builder(1).build(), storage)
+                            .status()
+                            .lastIndex())
+                    .isEqualTo(storage.lastIndex());
         }
 
         @Override
@@ -101,7 +115,8 @@ class StorageContractTest {
     }
 
     private void runNamedCases(final Trait trait) throws IOException {
-        for (final Method test : AnnotationSupport.findAnnotatedMethods(StorageContract.class, Test.class, HierarchyTraversalMode.TOP_DOWN)) {
+        for (final Method test : AnnotationSupport.findAnnotatedMethods(
+                StorageContract.class, Test.class, HierarchyTraversalMode.TOP_DOWN)) {
             if (!test.getName().endsWith("RandomWrites")) {
                 ReflectionSupport.invokeMethod(test, contract(trait));
             }
