@@ -187,6 +187,7 @@ public final class MembershipChange {
     public static final class Builder {
         private Operation[] operations = {};
         private int[] nodeIds = {};
+        private int count;
         private Transition transition = Transition.AUTO;
 
         private Builder() {}
@@ -225,15 +226,11 @@ public final class MembershipChange {
             if (nodeId < 0) {
                 throw new IllegalArgumentException("node id out of range: nodeId=" + nodeId + ", min=0");
             }
-            final int count = operations.length;
-            final Operation[] moreOperations = new Operation[count + 1];
-            final int[] moreNodeIds = new int[count + 1];
-            System.arraycopy(operations, 0, moreOperations, 0, count);
-            System.arraycopy(nodeIds, 0, moreNodeIds, 0, count);
-            moreOperations[count] = operation;
-            moreNodeIds[count] = nodeId;
-            operations = moreOperations;
-            nodeIds = moreNodeIds;
+            if (count == operations.length) {
+                resize(2 * count + 1);
+            }
+            operations[count] = operation;
+            nodeIds[count++] = nodeId;
             return this;
         }
 
@@ -245,7 +242,18 @@ public final class MembershipChange {
 
         /** Returns the change. The builder can be used again. */
         public MembershipChange build() {
+            // The arrays are full afterwards, so a later operation goes into new ones.
+            resize(count);
             return new MembershipChange(operations, nodeIds, transition, ZoneRule.KEEP);
+        }
+
+        private void resize(final int capacity) {
+            final Operation[] newOperations = new Operation[capacity];
+            final int[] newNodeIds = new int[capacity];
+            System.arraycopy(operations, 0, newOperations, 0, count);
+            System.arraycopy(nodeIds, 0, newNodeIds, 0, count);
+            operations = newOperations;
+            nodeIds = newNodeIds;
         }
     }
 }
