@@ -1,6 +1,5 @@
 package io.balsa.consensus.raw;
 
-import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChanger;
@@ -15,7 +14,7 @@ final class Deliveries {
     private record Change(
             long index, MembershipChange change, @Nullable Membership before) {}
 
-    private final Raft raft;
+    private final ChangeReports changes;
     private final EntryLog log;
     private final Queue<Change> unapplied = new ArrayDeque<>(1);
     private long committedIndex;
@@ -25,11 +24,11 @@ final class Deliveries {
     /** The members as the state machine knows them. After a snapshot, the core is ahead of a slow state machine. */
     private Membership members;
 
-    Deliveries(final Raft raft, final EntryLog log, final long appliedIndex) {
-        this.raft = raft;
+    Deliveries(final ChangeReports changes, final EntryLog log, final Membership members, final long appliedIndex) {
+        this.changes = changes;
         this.log = log;
         deliveredIndex = appliedIndex;
-        members = raft.membership();
+        this.members = members;
     }
 
     void onCommit(final long index) {
@@ -76,11 +75,15 @@ final class Deliveries {
                     + ", expected index=" + (unapplied.isEmpty() ? "none" : unappliedIndex())
                     + "; pass each change in committedEntries once, in order");
         }
+        if (!isAccepted && unapplied.element().change.leavesJoint()) {
+            throw new IllegalStateException("the end of a joint membership cannot be rejected: index=" + entry.index()
+                    + "; pass it to applyConfChange");
+        }
         final Change next = unapplied.remove();
         final Membership before = next.before == null ? members : next.before;
         members = isAccepted ? MembershipChanger.applyIfAllowed(before, next.change) : before;
         if (next.index > snapshotIndex) {
-            raft.applyMembership(next.index, members);
+            changes.onApplied(entry, members);
         }
         return members;
     }

@@ -11,12 +11,19 @@ import java.util.Objects;
 final class Inbox {
     private final Raft raft;
     private final EntryLog log;
+    private final ChangeReports changes;
     private final Reads reads;
     private final ReadyCollector output;
 
-    Inbox(final Raft raft, final EntryLog log, final Reads reads, final ReadyCollector output) {
+    Inbox(
+            final Raft raft,
+            final EntryLog log,
+            final ChangeReports changes,
+            final Reads reads,
+            final ReadyCollector output) {
         this.raft = raft;
         this.log = log;
+        this.changes = changes;
         this.reads = reads;
         this.output = output;
     }
@@ -107,9 +114,7 @@ final class Inbox {
     private void store(final EntrySlice entries) {
         log.put(entries);
         for (final Entry entry : entries) {
-            if (entry.confChange() != null) {
-                raft.onMembershipEntry(entry.index());
-            }
+            changes.onEntry(entry);
         }
     }
 

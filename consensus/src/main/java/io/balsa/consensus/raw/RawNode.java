@@ -54,12 +54,12 @@ public final class RawNode {
         final RecoveredState recovered = Recovery.stateOf(storage);
         raft = new Raft(config, recovered);
         log = new EntryLog(storage, raft.status());
-        Recovery.reportConfChanges(raft, log, recovered.appliedIndex());
+        final ChangeReports changes = Recovery.reportConfChanges(raft, log, recovered.appliedIndex());
         writes = new Writes(storage);
-        deliveries = new Deliveries(raft, log, recovered.appliedIndex());
+        deliveries = new Deliveries(changes, log, raft.membership(), recovered.appliedIndex());
         output = new ReadyCollector(raft, log, reads, deliveries, recovered.commitIndex());
         check = new MessageCheck(raft.status(), reads);
-        inbox = new Inbox(raft, log, reads, output);
+        inbox = new Inbox(raft, log, changes, reads, output);
     }
 
     // ---- Inputs
@@ -240,7 +240,10 @@ public final class RawNode {
         return members;
     }
 
-    /** Replaces {@link #applyConfChange} if the state machine rejects the change. All nodes must decide alike, from the log alone. */
+    /**
+     * Replaces {@link #applyConfChange} if the state machine rejects the change. All nodes must decide alike, from the log alone. The end of
+     * a joint membership cannot be rejected.
+     */
     public void rejectConfChange(final Entry entry) {
         changed();
         deliveries.apply(entry, false);

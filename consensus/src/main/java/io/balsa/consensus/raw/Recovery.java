@@ -54,14 +54,14 @@ final class Recovery {
         return terms;
     }
 
-    static void reportConfChanges(final Raft raft, final EntryLog log, final long appliedIndex) {
+    static ChangeReports reportConfChanges(final Raft raft, final EntryLog log, final long appliedIndex) {
+        final ChangeReports changes = new ChangeReports(raft);
         for (long index = appliedIndex; index < raft.lastIndex(); ) {
             for (final Entry entry : log.readToApply(index + 1, raft.lastIndex())) {
                 index++;
-                if (entry.confChange() != null) {
-                    raft.onMembershipEntry(index);
-                }
+                changes.onEntry(entry);
             }
         }
+        return changes;
     }
 }
