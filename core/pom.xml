@@ -285,6 +285,7 @@
             <include>io/balsa/codec/sbe/client/SyncMode.java</include>
             <include>io/balsa/consensus/*.java</include>
             <include>io/balsa/consensus/membership/*.java</include>
+            <include>io/balsa/consensus/raw/*.java</include>
             <include>io/balsa/disk/FileDisk.java</include>
             <include>io/balsa/disk/StorageException.java</include>
             <include>io/balsa/kv/KvChange.java</include>

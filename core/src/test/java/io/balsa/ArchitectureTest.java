@@ -275,8 +275,8 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage(tree("consensus.raw"))
                 .should()
-                .dependOnClassesThat(
-                        not(language.or(resideInAnyPackage("java.util", "java.util.function", "java.util.stream")))));
+                .dependOnClassesThat(not(language.or(resideInAnyPackage(
+                        "java.util", "java.util.function", "java.util.stream", "java.nio", "java.nio.charset")))));
     }
 
     @Test
