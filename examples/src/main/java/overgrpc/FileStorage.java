@@ -66,7 +66,7 @@ final class FileStorage implements Storage, Closeable {
     /** Stores a snapshot of this node. Entries after the previous snapshot stay in memory, for followers that lag a little. */
     void compact(final Snapshot snapshot) throws IOException {
         memory.compact(appliedIndex());
-        memory.createSnapshot(snapshot.index(), snapshot.membership(), snapshot.data());
+        memory.saveSnapshot(snapshot);
         rewrite();
     }
 

@@ -43,7 +43,6 @@ public final class Node implements Transport.Listener {
     private final Store store = new Store();
     private final FileStorage storage;
     private final RawNode raft;
-    private Membership members = FIRST_MEMBERS;
     private volatile boolean isRunning = true;
 
     private Node(final int id, final FileStorage storage) {
@@ -150,19 +149,18 @@ public final class Node implements Transport.Listener {
 
     private void apply(final Entry entry) throws IOException {
         if (entry.confChange() != null) {
-            members = raft.applyConfChange(entry);
+            raft.applyConfChange(entry);
         } else if (entry.data().length > 0) {
             store.apply(new String(entry.data(), UTF_8));
         }
         if (entry.index() - storage.appliedIndex() >= ENTRIES_PER_SNAPSHOT) {
-            storage.compact(new Snapshot(entry.index(), entry.term(), members, store.snapshot()));
+            storage.compact(raft.createSnapshot(entry, store.snapshot()));
         }
     }
 
     private void load(final @Nullable Snapshot snapshot, final String source) {
         if (snapshot != null) {
             store.load(snapshot.data());
-            members = snapshot.membership();
             System.out.println("loaded a snapshot from " + source + ": index=" + snapshot.index());
         }
     }

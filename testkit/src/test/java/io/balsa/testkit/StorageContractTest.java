@@ -104,7 +104,7 @@ class StorageContractTest {
 
         @Override
         protected void compact(final MemoryStorage storage, final Snapshot snapshot) {
-            storage.createSnapshot(snapshot.index(), snapshot.membership(), snapshot.data());
+            storage.saveSnapshot(snapshot);
             storage.compact(snapshot.index());
         }
 

@@ -7,6 +7,7 @@ import io.balsa.consensus.raw.MemoryStorage;
 import io.balsa.consensus.raw.Message;
 import io.balsa.consensus.raw.RawNode;
 import io.balsa.consensus.raw.Ready;
+import io.balsa.consensus.raw.Snapshot;
 import java.util.stream.IntStream;
 
 /** {@link RawNode}s with their logs in memory, on one thread. Node 1 is the leader. Messages are passed as objects. */
@@ -51,7 +52,7 @@ final class RawGroup {
             // A node that has not applied this index fails at its next call.
             compactedIndex = index;
             for (final MemoryStorage storage : storages) {
-                storage.createSnapshot(index, members, new byte[0]);
+                storage.saveSnapshot(new Snapshot(index, storage.term(index), members, new byte[0]));
                 storage.compact(index);
             }
         }

@@ -6,29 +6,24 @@ import io.balsa.consensus.membership.MembershipChanger;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
 /** Delivers committed entries to the state machine, and takes its changes of the members back in the same order. */
 final class Deliveries {
-    /** A delivered change. {@code before} has the members of a snapshot that lies between the previous change and this one. */
-    private record Change(
-            long index, MembershipChange change, @Nullable Membership before) {}
+    private record Change(long index, MembershipChange change) {}
 
     private final ChangeReports changes;
     private final EntryLog log;
+    private final MemberHistory history;
     private final Queue<Change> unapplied = new ArrayDeque<>(1);
     private long committedIndex;
     private long deliveredIndex;
     private long snapshotIndex;
-    private @Nullable Membership snapshotMembers;
-    /** The members as the state machine knows them. After a snapshot, the core is ahead of a slow state machine. */
-    private Membership members;
 
-    Deliveries(final ChangeReports changes, final EntryLog log, final Membership members, final long appliedIndex) {
+    Deliveries(final ChangeReports changes, final EntryLog log, final MemberHistory history) {
         this.changes = changes;
         this.log = log;
-        deliveredIndex = appliedIndex;
-        this.members = members;
+        this.history = history;
+        deliveredIndex = history.firstIndex();
     }
 
     void onCommit(final long index) {
@@ -38,11 +33,12 @@ final class Deliveries {
     void onSnapshot(final Snapshot snapshot) {
         snapshotIndex = snapshot.index();
         deliveredIndex = snapshot.index();
-        snapshotMembers = snapshot.membership();
+        history.put(snapshotIndex, snapshot.membership());
     }
 
-    long deliveredIndex() {
-        return deliveredIndex;
+    /** Returns the highest index that the state machine can have applied. */
+    long maxAppliedIndex() {
+        return unapplied.isEmpty() ? deliveredIndex : unappliedIndex() - 1;
     }
 
     boolean hasNext() {
@@ -57,8 +53,7 @@ final class Deliveries {
         deliveredIndex += entries.size();
         for (final Entry entry : entries) {
             if (entry.confChange() != null) {
-                unapplied.add(new Change(entry.index(), entry.confChange().change(), snapshotMembers));
-                snapshotMembers = null;
+                unapplied.add(new Change(entry.index(), entry.confChange().change()));
             }
         }
         return entries;
@@ -80,11 +75,22 @@ final class Deliveries {
                     + "; pass it to applyConfChange");
         }
         final Change next = unapplied.remove();
-        final Membership before = next.before == null ? members : next.before;
-        members = isAccepted ? MembershipChanger.applyIfAllowed(before, next.change) : before;
+        final Membership before = history.at(next.index - 1);
+        final Membership members = isAccepted ? MembershipChanger.applyIfAllowed(before, next.change) : before;
+        history.put(next.index, members);
+        // After a snapshot from the leader, the core is ahead of a slow state machine.
         if (next.index > snapshotIndex) {
             changes.onApplied(entry, members);
         }
         return members;
+    }
+
+    Snapshot createSnapshot(final Entry last, final byte[] data) {
+        if (last.index() < history.firstIndex() || last.index() > maxAppliedIndex()) {
+            throw new IllegalStateException("a snapshot must end at an applied entry: index=" + last.index() + ", min="
+                    + history.firstIndex() + ", max=" + maxAppliedIndex()
+                    + "; pass the last entry that the state machine has applied");
+        }
+        return new Snapshot(last.index(), last.term(), history.at(last.index()), data);
     }
 }

@@ -7,6 +7,9 @@ final class EntryList {
     private static final Entry[] NONE = {};
 
     private Entry[] array = NONE;
+    /** Number of removed entries at the start of the array. */
+    private int start;
+
     private int size;
     private long firstIndex;
 
@@ -29,7 +32,7 @@ final class EntryList {
     /** Adds the next entry. */
     void add(final Entry entry) {
         reserve(1);
-        array[size++] = entry;
+        array[start + size++] = entry;
     }
 
     /** Adds at least one entry, and removes all entries from the index of the first one on. */
@@ -41,13 +44,19 @@ final class EntryList {
             keep(firstIndex, index);
         }
         reserve(entries.size());
-        entries.copyTo(array, size);
+        entries.copyTo(array, start + size);
         size += entries.size();
     }
 
     void removeUpTo(final long index) {
         if (index >= firstIndex) {
-            keep(index + 1, lastIndex() + 1);
+            size = (int) (lastIndex() - index);
+            start = offsetOf(index + 1);
+            firstIndex = index + 1;
+            // Copy rarely: with many open batches, each would otherwise keep an array of its own alive.
+            if (start >= size) {
+                keep(firstIndex, firstIndex + size);
+            }
         }
     }
 
@@ -73,16 +82,18 @@ final class EntryList {
     private void keep(final long fromIndex, final long untilIndexExclusive) {
         size = (int) (untilIndexExclusive - fromIndex);
         array = size == 0 ? NONE : Arrays.copyOfRange(array, offsetOf(fromIndex), offsetOf(untilIndexExclusive));
+        start = 0;
         firstIndex = fromIndex;
     }
 
     private void reserve(final int count) {
-        if (size + count > array.length) {
-            array = Arrays.copyOf(array, Math.max(size + count, 2 * size + 4));
+        if (start + size + count > array.length) {
+            array = Arrays.copyOfRange(array, start, start + Math.max(size + count, 2 * size + 4));
+            start = 0;
         }
     }
 
     private int offsetOf(final long index) {
-        return (int) (index - firstIndex);
+        return start + (int) (index - firstIndex);
     }
 }

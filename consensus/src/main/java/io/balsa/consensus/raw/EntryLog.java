@@ -1,6 +1,7 @@
 package io.balsa.consensus.raw;
 
 import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +18,15 @@ final class EntryLog {
 
     private final Storage storage;
     private final RaftStatus status;
+    private final MemberHistory history;
     private final EntryList unstable;
     private long issuedIndex;
     private @Nullable Snapshot unissuedSnapshot;
 
-    EntryLog(final Storage storage, final RaftStatus status) {
+    EntryLog(final Storage storage, final RaftStatus status, final MemberHistory history) {
         this.storage = storage;
         this.status = status;
+        this.history = history;
         issuedIndex = status.lastIndex();
         unstable = new EntryList(issuedIndex + 1);
     }
@@ -97,18 +100,27 @@ final class EntryLog {
     }
 
     /** Returns the index of the last entry that the owner has deleted. */
-    long compactedIndex(final long deliveredIndex) {
+    long compactedIndex(final long maxAppliedIndex) {
         final long index = storage.firstIndex() - 1;
-        if (index > deliveredIndex) {
-            throw deletedTooEarly(deliveredIndex);
+        if (index > status.baseIndex()) {
+            if (index > maxAppliedIndex) {
+                throw deletedTooEarly(maxAppliedIndex);
+            }
+            final long storedIndex = storage.appliedIndex();
+            final Membership stored = storage.membership();
+            // Another thread may store a snapshot between the calls.
+            if (storedIndex <= maxAppliedIndex && storedIndex == storage.appliedIndex()) {
+                history.check(storedIndex, stored);
+            }
+            history.forgetBefore(index);
         }
         return index;
     }
 
-    private IllegalStateException deletedTooEarly(final long deliveredIndex) {
-        return new IllegalStateException(
-                "the storage has deleted entries that are not applied: firstIndex=" + storage.firstIndex()
-                        + ", appliedIndex<=" + deliveredIndex + "; compact only up to the last applied entry");
+    private IllegalStateException deletedTooEarly(final long maxAppliedIndex) {
+        return new IllegalStateException("the storage has deleted entries that are not applied: firstIndex="
+                + storage.firstIndex() + ", appliedIndex<=" + maxAppliedIndex
+                + "; compact only up to the last applied entry, and call applyConfChange first");
     }
 
     @Nullable
@@ -121,6 +133,7 @@ final class EntryLog {
             throw broken("the stored snapshot does not end at a committed entry: found=" + snapshot + ", commitIndex="
                     + status.commitIndex());
         }
+        history.check(snapshot.index(), snapshot.membership());
         return snapshot;
     }
 }

@@ -77,7 +77,9 @@ final class Inbox {
                 raft.onReadReply(
                         m.from(), m.term(), reads.readIdOf(m.entries().get(0).data()), m.index());
             case READ_INDEX -> isAccepted = onReadIndex(m);
-            case PROPOSE -> isAccepted = m.entries().stream().allMatch(proposal -> propose(proposal) > 0);
+            case PROPOSE ->
+                isAccepted = raft.membership().contains(m.from())
+                        && m.entries().stream().allMatch(proposal -> propose(proposal) > 0);
             case TRANSFER_LEADER ->
                 isAccepted = (m.term() == 0 || m.term() == raft.term()) && raft.transferLeadership(m.from()) == 0;
         }

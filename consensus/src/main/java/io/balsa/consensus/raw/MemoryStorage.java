@@ -63,21 +63,12 @@ public final class MemoryStorage implements Storage {
         firstIndex = log.firstIndex();
     }
 
-    /**
-     * Stores a snapshot of this node's state machine. The log stays as it is.
-     *
-     * @param index index of the last applied entry
-     * @param membership the members at that index
-     * @return the stored snapshot
-     */
-    public synchronized Snapshot createSnapshot(final long index, final Membership membership, final byte[] data) {
-        checkRange(
-                "the snapshot is outside the log, or older than the stored one",
-                index,
-                appliedIndex(),
-                log.lastIndex());
-        snapshot = new Snapshot(index, term(index), membership, data);
-        return snapshot;
+    /** Stores the result of {@link RawNode#createSnapshot}, unless a newer snapshot has arrived. The log stays as it is. */
+    public synchronized void saveSnapshot(final Snapshot created) {
+        checkRange("the snapshot is beyond the log", created.index(), 1, log.lastIndex());
+        if (created.index() >= appliedIndex()) {
+            snapshot = created;
+        }
     }
 
     /** Deletes the entries up to an index, inclusive. The snapshot must contain them. */

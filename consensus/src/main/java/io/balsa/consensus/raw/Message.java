@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * reorder messages. {@link MessageType} says which fields each kind uses; the others are 0, empty or null.
  *
  * @param type the kind
- * @param from id of the sender
+ * @param from id of the sender, except in {@link MessageType#TRANSFER_LEADER}
  * @param to id of the receiver
  * @param term term of the sender
  * @param index an index in the log

@@ -41,12 +41,7 @@ final class MessageCheck {
                         "if it has lost its storage, stop it, and replace it with a node that has a new id");
             }
             case SNAPSHOT -> {
-                final Snapshot snapshot = m.snapshot();
-                require(
-                        snapshot != null && snapshot.term() <= m.term() && snapshot.index() >>> NUMBER_BITS == 0,
-                        m,
-                        "the snapshot is missing or out of range",
-                        CHECK_CODEC);
+                checkSnapshot(m);
                 checkLeader(m);
             }
             case APPEND_RESPONSE ->
@@ -68,7 +63,9 @@ final class MessageCheck {
                 checkLeader(m);
             }
             case TIMEOUT_NOW -> checkLeader(m);
-            case VOTE, VOTE_RESPONSE, PRE_VOTE, PRE_VOTE_RESPONSE, TRANSFER_LEADER -> {}
+            case VOTE, PRE_VOTE ->
+                require(m.logTerm() <= m.term(), m, "an entry is newer than the sender's term", CHECK_CODEC);
+            case VOTE_RESPONSE, PRE_VOTE_RESPONSE, TRANSFER_LEADER -> {}
         }
     }
 
@@ -111,26 +108,45 @@ final class MessageCheck {
         if (m.term() < status.term()) {
             return;
         }
+        checkCommitted(m, m.index(), m.logTerm());
         for (final Entry entry : m.entries()) {
             if (entry.index() > status.commitIndex()) {
                 break;
             }
-            require(
-                    entry.index() < status.baseIndex() || entry.term() == status.termAt(entry.index()),
-                    m,
-                    "an entry differs from a committed one",
-                    CHECK_GROUP);
+            checkCommitted(m, entry.index(), entry.term());
         }
-        // Without the first members, this node would later take itself for the only voter. A log of etcd may start with
-        // them.
+        if (status.lastIndex() == 0 && m.index() == 0 && !m.entries().isEmpty()) {
+            // In both cases, this node would later take itself for the only voter. A log of etcd may start with the
+            // members.
+            final int[] voters = status.membership().voters();
+            require(
+                    voters.length == 0
+                            ? m.entries().get(0).confChange() != null
+                            : voters.length > 1 || voters[0] != m.to(),
+                    m,
+                    "this node does not know the group's first members",
+                    "create the storage of this node with them");
+        }
+    }
+
+    private void checkCommitted(final Message m, final long index, final long term) {
         require(
-                m.index() > 0
-                        || status.membership().memberCount() > 0
-                        || m.entries().isEmpty()
-                        || m.entries().get(0).confChange() != null,
+                index < status.baseIndex() || index > status.commitIndex() || term == status.termAt(index),
                 m,
-                "neither this node nor the log knows the group's first members",
-                "create the storage of this node with them");
+                "an entry differs from a committed one",
+                CHECK_GROUP);
+    }
+
+    private void checkSnapshot(final Message m) {
+        final Snapshot snapshot = m.snapshot();
+        if (snapshot == null || snapshot.term() > m.term() || snapshot.index() >>> NUMBER_BITS != 0) {
+            throw rejection(m, "the snapshot is missing or out of range", CHECK_CODEC);
+        }
+        require(
+                snapshot.index() <= status.commitIndex() || snapshot.term() >= status.termAt(status.commitIndex()),
+                m,
+                "the snapshot has an older term than a committed entry",
+                CHECK_GROUP);
     }
 
     private void checkRead(final Message m) {

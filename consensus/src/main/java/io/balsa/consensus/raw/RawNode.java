@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     }
  *     for (Entry entry : ready.committedEntries()) {
  *         if (entry.confChange() != null) {
- *             members = node.applyConfChange(entry);
+ *             node.applyConfChange(entry);
  *         } else if (entry.data().length > 0) {
  *             machine.apply(entry.data());
  *         }
@@ -53,10 +53,12 @@ public final class RawNode {
     public RawNode(final RaftConfig config, final Storage storage) {
         final RecoveredState recovered = Recovery.stateOf(storage);
         raft = new Raft(config, recovered);
-        log = new EntryLog(storage, raft.status());
+        final MemberHistory history = new MemberHistory();
+        history.put(recovered.appliedIndex(), recovered.membership());
+        log = new EntryLog(storage, raft.status(), history);
         final ChangeReports changes = Recovery.reportConfChanges(raft, log, recovered.appliedIndex());
-        writes = new Writes(storage);
-        deliveries = new Deliveries(changes, log, raft.membership(), recovered.appliedIndex());
+        writes = new Writes(storage, raft.status());
+        deliveries = new Deliveries(changes, log, history);
         output = new ReadyCollector(raft, log, reads, deliveries, recovered.commitIndex());
         check = new MessageCheck(raft.status(), reads);
         inbox = new Inbox(raft, log, changes, reads, output);
@@ -77,7 +79,8 @@ public final class RawNode {
     /**
      * Handles a message from another node. The transport must make sure that the sender may take part in this group.
      *
-     * @return false if the message forwards a proposal, a read or a transfer, and this node has dropped it. The sender is not notified
+     * @return false if the message forwards a proposal, a read or a transfer, and this node has dropped it, or its later entries. The
+     *     sender is not notified
      * @throws IllegalArgumentException if no correct member can have sent the message to this node
      */
     public boolean step(final Message message) {
@@ -91,6 +94,7 @@ public final class RawNode {
      *
      * <p>A proposal can be lost, so the caller needs a timeout. After a retry or a repeated message, the log can contain it twice.
      *
+     * @param data the command. The node keeps this array, so never change it. It must fit into one message of the transport
      * @return index of the entry, or 0 if the proposal is forwarded
      * @throws RefusedException if there is no leader, or if this leader accepts no proposals now
      */
@@ -131,7 +135,8 @@ public final class RawNode {
     /**
      * Like {@link #readIndex(byte[])}, but a leader with a lease needs no messages; see {@link RaftConfig#leaseDurationNs}.
      *
-     * @param nowNs time of a monotonic clock that also runs while the process is paused
+     * @param nowNs time of a monotonic clock that also runs while the process is paused. The node has no other clock, so only frequent
+     *     reads keep a lease
      */
     public void readIndex(final byte[] context, final long nowNs) {
         requireRoomForRead(context);
@@ -232,7 +237,7 @@ public final class RawNode {
         completeWrites(readyNumber);
     }
 
-    /** Applies the next committed change of the members. Returns the new members, which the state machine keeps for its snapshots. */
+    /** Applies the next committed change of the members. Returns the new members. */
     public Membership applyConfChange(final Entry entry) {
         changed();
         final Membership members = deliveries.apply(entry, true);
@@ -247,6 +252,15 @@ public final class RawNode {
     public void rejectConfChange(final Entry entry) {
         changed();
         deliveries.apply(entry, false);
+    }
+
+    /**
+     * Returns a snapshot with the right position and members, for the owner to store. The node does not change.
+     *
+     * @param lastApplied the last entry that the data contains
+     */
+    public Snapshot createSnapshot(final Entry lastApplied, final byte[] data) {
+        return deliveries.createSnapshot(lastApplied, data);
     }
 
     /** Returns the role, the indexes and the progress of the followers. The object always shows the current values. */
@@ -289,6 +303,7 @@ public final class RawNode {
 
     private void requireRoomForRead(final byte[] context) {
         Objects.requireNonNull(context, "context");
+        requireLeader();
         if (reads.isFull()) {
             throw new RefusedException(Refusal.BACK_PRESSURED, status());
         }

@@ -32,7 +32,7 @@ final class ReadyCollector extends Outbox {
     }
 
     void collect() {
-        raft.onCompacted(log.compactedIndex(deliveries.deliveredIndex()));
+        raft.onCompacted(log.compactedIndex(deliveries.maxAppliedIndex()));
         raft.drain(this);
     }
 

@@ -12,6 +12,11 @@ final class Recovery {
         final HardState hard = storage.hardState();
         final TermTable terms = termsOf(storage);
         final long appliedIndex = storage.appliedIndex();
+        if (appliedIndex > terms.lastIndex()) {
+            throw new IllegalStateException("the state machine is ahead of the log: appliedIndex=" + appliedIndex
+                    + ", lastIndex=" + terms.lastIndex()
+                    + "; make a state durable only after its entries or its snapshot, also with maxApplyAheadEntries");
+        }
         if (!terms.contains(appliedIndex) || hard.commit() > terms.lastIndex()) {
             throw EntryLog.broken("the storage has lost entries: firstIndex=" + storage.firstIndex() + ", lastIndex="
                     + terms.lastIndex() + ", appliedIndex=" + appliedIndex + ", commit=" + hard.commit());

@@ -10,11 +10,14 @@ public final class RefusedException extends RuntimeException {
     RefusedException(final long reason, final RaftStatus status) {
         super("the request was refused: reason=" + Refusal.name(reason) + ", nodeId="
                 + status.config().nodeId() + ", leaderId=" + status.leaderId() + ", " + status.membership() + "; "
-                + adviceFor((int) reason));
+                + adviceFor((int) reason, status));
         this.reason = (int) reason;
     }
 
-    private static String adviceFor(final int reason) {
+    private static String adviceFor(final int reason, final RaftStatus status) {
+        if (reason == Refusal.NO_LEADER && !status.isHardStateDurable()) {
+            return "the election waits for a write: store the Ready, and report it with advance or onPersisted";
+        }
         return switch (reason) {
             case Refusal.NO_LEADER, Refusal.TRANSFERRING, Refusal.NOT_A_MEMBER -> "retry when a new leader is known";
             case Refusal.BACK_PRESSURED, Refusal.NO_OWN_TERM_COMMIT -> "retry when the other nodes have answered";

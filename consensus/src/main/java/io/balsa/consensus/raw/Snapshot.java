@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index index of the entry, at least 1
  * @param term term of the entry
- * @param membership the members after the entry: the last result of {@link RawNode#applyConfChange}
+ * @param membership the members after the entry; {@link RawNode#createSnapshot} fills them in
  * @param data the state. For a large state, use a name here, and transfer the files before the message
  */
 public record Snapshot(long index, long term, Membership membership, byte[] data) {

@@ -2,58 +2,80 @@ package io.balsa.consensus.raw;
 
 import io.balsa.consensus.RaftStatus;
 import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Queue;
 
 /** The batches whose writes are not durable yet. Maps their numbers to the sequence numbers of the core. */
 final class Writes {
-    private record Write(Ready ready, long sequence, long lastIndex, long lastTerm) {}
+    /** What the storage contains after a batch. */
+    private record Write(long number, long sequence, HardState hardState, long lastIndex, long lastTerm) {}
 
     private final Storage storage;
-    private final Deque<Write> open = new ArrayDeque<>(2);
+    private final Queue<Write> open = new ArrayDeque<>(2);
+    private Write newest;
+    /** Number of the newest batch that removes entries. */
+    private long cutNumber;
 
-    Writes(final Storage storage) {
+    Writes(final Storage storage, final RaftStatus status) {
         this.storage = storage;
+        newest = new Write(0, 0, HardState.EMPTY, status.lastIndex(), status.lastTerm());
     }
 
     void add(final Ready ready, final long sequence, final RaftStatus status) {
-        open.add(new Write(ready, sequence, status.lastIndex(), status.lastTerm()));
+        if (ready.snapshot() != null
+                || status.lastIndex() != newest.lastIndex + ready.entries().size()) {
+            cutNumber = ready.number();
+        }
+        final HardState hardState = ready.hardState() == null ? newest.hardState : ready.hardState();
+        newest = new Write(ready.number(), sequence, hardState, status.lastIndex(), status.lastTerm());
+        open.add(newest);
     }
 
-    /** Returns the number of the oldest batch that is not durable. There must be one. */
+    /** Returns the number of the oldest batch that is not durable, 0 for none. */
     long oldestNumber() {
-        return open.element().ready.number();
+        return open.isEmpty() ? 0 : open.element().number;
     }
 
     /** Ends the writes up to a batch, and returns their last sequence number, or 0 if there are none. */
     long complete(final long number) {
-        // While a later batch is open, the storage may already show that one.
-        if (!open.isEmpty() && open.getLast().ready.number() <= number) {
-            checkStored(open.getLast());
+        Write last = null;
+        for (final Write write : open) {
+            if (write.number > number) {
+                break;
+            }
+            last = write;
         }
-        long sequence = 0;
-        while (!open.isEmpty() && oldestNumber() <= number) {
-            sequence = open.remove().sequence;
+        if (last == null) {
+            return 0;
         }
-        return sequence;
-    }
-
-    private void checkStored(final Write write) {
-        final HardState hard = write.ready.hardState();
-        if (storage.lastIndex() != write.lastIndex
-                || storage.term(write.lastIndex) != write.lastTerm
-                || (hard != null && !covers(storage.hardState(), hard))) {
-            throw new IllegalStateException("the storage lacks the writes of a Ready: number=" + write.ready.number()
-                    + ", expected lastIndex=" + write.lastIndex + " lastTerm=" + write.lastTerm
-                    + (hard == null ? "" : " " + hard)
+        if (!hasHardState(last.hardState) || !hasLog(last)) {
+            throw new IllegalStateException("the storage lacks the writes of a Ready: number=" + last.number
+                    + ", expected lastIndex=" + last.lastIndex + " lastTerm=" + last.lastTerm + " " + last.hardState
                     + ", found lastIndex=" + storage.lastIndex() + " lastTerm=" + storage.term(storage.lastIndex())
                     + " "
                     + storage.hardState() + "; store its snapshot, entries and hard state first");
         }
+        while (!open.isEmpty() && oldestNumber() <= number) {
+            open.remove();
+        }
+        return last.sequence;
     }
 
-    private static boolean covers(final HardState stored, final HardState written) {
-        return stored.term() == written.term()
-                && stored.vote() == written.vote()
-                && stored.commit() >= written.commit();
+    // Another thread may already have stored later batches. So these checks accept what those can have written.
+
+    private boolean hasHardState(final HardState written) {
+        final HardState stored = storage.hardState();
+        final boolean hasVote =
+                stored.term() == written.term() && (written.vote() == 0 || stored.vote() == written.vote());
+        return (hasVote || stored.term() > written.term()) && stored.commit() >= written.commit();
+    }
+
+    private boolean hasLog(final Write write) {
+        if (write.number < cutNumber) {
+            return true;
+        }
+        final long lastIndex = storage.lastIndex();
+        return lastIndex >= write.lastIndex
+                && lastIndex <= newest.lastIndex
+                && (write.lastIndex < storage.firstIndex() - 1 || storage.term(write.lastIndex) == write.lastTerm);
     }
 }

@@ -30,6 +30,9 @@ class MessageCheckTest extends ThreeNodes {
                 arguments("order of a log", append(Entry.of(2, 3, A), Entry.of(3, 2, A))),
                 arguments("newer than", append(Entry.of(2, 10, A))),
                 arguments("committed one", append(Entry.of(1, 9, A)).index(0).logTerm(0)),
+                arguments("committed one", append().logTerm(2)),
+                arguments("newer than", down(MessageType.VOTE).term(2).logTerm(99)),
+                arguments("older term", down(MessageType.SNAPSHOT).snapshot(new Snapshot(9, 0, MEMBERS, A))),
                 arguments("another leader", append().from(3).term(1)),
                 arguments("lacks entries", down(MessageType.HEARTBEAT).term(9).commit(2)),
                 arguments("snapshot is missing", down(MessageType.SNAPSHOT).term(9)),
@@ -74,6 +77,15 @@ class MessageCheckTest extends ThreeNodes {
                 append(Entry.of(1, 1, first)).index(0).logTerm(0).commit(1).build());
         node.work();
         assertThat(node.members).isEqualTo(Membership.ofVoters(1));
+    }
+
+    @Test
+    void shouldNotJoinAsTheOnlyVoter() {
+        final RawNode node = new TestNode(follower.config, Membership.ofVoters(2)).raw;
+
+        assertThatThrownBy(() ->
+                        node.step(append(Entry.of(1, 1, A)).index(0).logTerm(0).build()))
+                .hasMessageContaining("first members");
     }
 
     @Test

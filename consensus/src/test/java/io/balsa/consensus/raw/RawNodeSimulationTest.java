@@ -74,6 +74,7 @@ class RawNodeSimulationTest {
                 proceed(node, false);
                 if (step % 100 == 0) {
                     node.raw.step(ThreeNodes.up(MessageType.PROPOSE)
+                            .from(node.config.nodeId())
                             .to(node.config.nodeId())
                             .entries(List.of(Entry.of(0, 0, ThreeNodes.A)))
                             .build());

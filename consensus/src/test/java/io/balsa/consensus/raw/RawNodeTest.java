@@ -3,10 +3,12 @@ package io.balsa.consensus.raw;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,35 @@ class RawNodeTest extends ThreeNodes {
                         .build()))
                 .isFalse();
         assertThat(node.hasReady()).isFalse();
+    }
+
+    @Test
+    void shouldDropTheProposalsOfARemovedNode() {
+        leader.raw.proposeConfChange(
+                ConfChange.of(MembershipChange.builder().remove(3).build()));
+        settle();
+        third.raw.propose(A);
+
+        assertThat(leader.raw.step(third.sent().get(0))).isFalse();
+        assertThat(leader.raw.hasReady()).isFalse();
+    }
+
+    @Test
+    void shouldNotCopyAllWaitingEntriesForEachWrite() {
+        final Runnable batch = () -> {
+            IntStream.range(0, 16).forEach(i -> leader.raw.propose(A));
+            leader.take();
+        };
+        IntStream.range(0, 1_000).forEach(i -> batch.run());
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+
+        for (int i = 0; i < 1_000; i++) {
+            leader.write();
+            batch.run();
+        }
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes).isLessThan(16 << 20);
     }
 
     @Test

@@ -83,10 +83,10 @@ final class TestNode {
 
     void compact() {
         if (appliedIndex > storage.appliedIndex()) {
-            storage.createSnapshot(
-                    appliedIndex,
-                    members,
-                    ByteBuffer.allocate(Long.BYTES).putLong(hash).array());
+            storage.saveSnapshot(raw.createSnapshot(
+                    storage.entries(appliedIndex, appliedIndex + 1, 0).get(0),
+                    ByteBuffer.allocate(Long.BYTES).putLong(hash).array()));
+            assertThat(storage.membership()).isEqualTo(members);
             storage.compact(appliedIndex);
         }
     }

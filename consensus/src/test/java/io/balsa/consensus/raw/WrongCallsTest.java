@@ -3,6 +3,7 @@ package io.balsa.consensus.raw;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.consensus.membership.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,7 @@ class WrongCallsTest extends ThreeNodes {
         node.propose(B);
         final Ready second = node.ready();
         assertRejected(() -> node.advance(second), "an earlier Ready is not durable");
+        assertRejected(() -> node.onPersisted(first.number()), "the storage lacks the writes");
         assertThat(node.status().persistedIndex()).isEqualTo(1);
 
         leader.storage.save(first);
@@ -48,6 +50,45 @@ class WrongCallsTest extends ThreeNodes {
         assertRejected(() -> voter.raw.advance(ready), "the storage lacks the writes");
         assertThat(ready.messages()).isEmpty();
         assertThat(voter.raw.hasReady()).isFalse();
+    }
+
+    @Test
+    void shouldNoticeASkippedBatch() {
+        final TestNode voter = node(2);
+        voter.raw.step(down(MessageType.VOTE).build());
+        voter.take();
+        voter.raw.step(
+                down(MessageType.APPEND).entries(List.of(Entry.of(1, 1, A))).build());
+        voter.take();
+        voter.unwritten.remove();
+
+        assertRejected(voter::write, "the storage lacks the writes");
+    }
+
+    @Test
+    void shouldNameTheWriteForWhichAnElectionWaits() {
+        final RawNode single = new TestNode(leader.config, Membership.ofVoters(1)).raw;
+        single.campaign();
+
+        assertThatThrownBy(() -> single.propose(A)).hasMessageContaining("store the Ready");
+    }
+
+    @Test
+    void shouldNoticeASnapshotWithOldMembersWhenItIsSentOrReplacesEntries() {
+        leader.raw.proposeConfChange(addLearner(4));
+        settle();
+        final Snapshot stale = new Snapshot(2, 1, MEMBERS, A);
+
+        leader.storage.saveSnapshot(stale);
+        leader.raw.step(up(MessageType.APPEND_RESPONSE).requestSnapshot(1).build());
+        assertRejected(leader.raw::hasReady, "wrong members");
+
+        follower.storage.saveSnapshot(stale);
+        follower.storage.compact(1);
+        follower.raw.tick();
+        assertRejected(follower.raw::hasReady, "wrong members");
+        follower.storage.saveSnapshot(follower.raw.createSnapshot(Entry.of(2, 1, addLearner(4)), A));
+        assertThat(follower.raw.hasReady()).isFalse();
     }
 
     @Test
@@ -76,7 +117,8 @@ class WrongCallsTest extends ThreeNodes {
     void shouldNoticeWhenUnappliedEntriesAreDeleted() {
         leader.raw.propose(A);
         leader.work();
-        leader.storage.createSnapshot(2, MEMBERS, A);
+        assertRejected(() -> leader.raw.createSnapshot(Entry.of(2, 1, A), A), "must end at an applied entry");
+        leader.storage.saveSnapshot(new Snapshot(2, 1, MEMBERS, A));
         leader.storage.compact(2);
         leader.raw.tick();
 
