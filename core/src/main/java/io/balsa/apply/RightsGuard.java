@@ -61,6 +61,11 @@ public final class RightsGuard {
         }
     }
 
+    /** Returns the guard of the state machine, or null. Any thread may call this. */
+    public @Nullable StateGuard machine() {
+        return machine;
+    }
+
     /** Returns whether the node may answer from its state without asking the leader. */
     public boolean areRightsTrusted() {
         final long neededIndex = wasWhole ? doubtedUntilIndex : durableIndex.getAsLong();

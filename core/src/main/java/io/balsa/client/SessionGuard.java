@@ -17,11 +17,6 @@ public interface SessionGuard {
         }
 
         @Override
-        public boolean canOpenOwned() {
-            return true;
-        }
-
-        @Override
         public Decision mayUse(final long sessionId, final String user) {
             return Decision.YES;
         }
@@ -45,12 +40,6 @@ public interface SessionGuard {
     /** Returns the owner to record in the log when this user opens a session. Returns null if the session gets no owner. */
     @Nullable
     String ownerFor(String user);
-
-    /**
-     * Returns whether a session that belongs to a user (its owner) can be opened now. Returns false while the node does not know yet
-     * whether sessions will have owners; the request must then wait.
-     */
-    boolean canOpenOwned();
 
     /** Decides whether a user may send commands in a session, or close it. */
     Decision mayUse(long sessionId, String user);

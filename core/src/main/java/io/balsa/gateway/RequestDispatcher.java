@@ -296,11 +296,6 @@ final class RequestDispatcher {
         }
         final SessionGuard guard = channel.group().served().guard();
         final String owner = guard.ownerFor(channel.connection().user());
-        if (owner != null
-                && guard.hasOwners()
-                && channel.ask(Decision.class, () -> guard.canOpenOwned() ? Decision.YES : null) == null) {
-            return Verdict.LATER;
-        }
         sessionOpenEntry
                 .wrapAndApplyHeader(entry, 0, entryHeader)
                 .gatewayId(config.gatewayId())

@@ -241,7 +241,7 @@ public final class KvStateMachine implements TimedStateMachine {
     /** @hidden */
     @Override
     public StateGuard stateGuard() {
-        return new KvGuard(() -> parts.access.callers());
+        return new KvGuard(this);
     }
 
     /**

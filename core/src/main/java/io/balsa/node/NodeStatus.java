@@ -88,6 +88,15 @@ public final class NodeStatus {
         return published.rejectsWrites();
     }
 
+    /**
+     * Returns why ordinary writes fail although there is a leader, or an empty text.
+     *
+     * @hidden only probes use it
+     */
+    public String whyNoWrites() {
+        return published.whyNoWrites();
+    }
+
     /** Returns why this replica cannot serve, and for how long. Returns null if it can serve, or only lacks a leader. */
     public @Nullable Impairment impairment() {
         return published.impairment();

@@ -29,6 +29,9 @@ public interface StateGuard {
     /** Returns whether the current state refuses unknown clients. */
     boolean isGuarding();
 
+    /** Returns why the state rejects ordinary writes of all users, or an empty text. Any thread may call this. */
+    String whyNoWrites();
+
     /** Returns whether a command may change the rights. The result depends only on the bytes, which may be invalid. */
     boolean changesRights(DirectBuffer command, int offset, int length);
 

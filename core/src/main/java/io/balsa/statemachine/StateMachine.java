@@ -50,7 +50,7 @@ public interface StateMachine extends AutoCloseable {
      * does. Such commands can already be in the log, because a leader with the old build accepts them.
      *
      * <p>The leader activates a version as soon as all members can apply it. A node with an older state machine then stops and reports the
-     * reason.
+     * reason. A new cluster does not wait for members that have never started.
      */
     default int commandVersion() {
         return 0;

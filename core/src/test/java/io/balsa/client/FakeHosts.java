@@ -136,11 +136,6 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
-        public boolean canOpenOwned() {
-            return true;
-        }
-
-        @Override
         public Decision mayUse(final long session, final String user) {
             return decision;
         }

@@ -240,6 +240,7 @@ class ApplyThreadTest {
         assertThat(tryCommand()).isFalse();
         assertThat(leader().status().term()).isEqualTo(term + 3);
         assertThat(leader().status().rejectsWrites()).isTrue();
+        assertThat(leader().status().whyNoWrites()).isNotEmpty();
         isFull = nodeId -> false;
         Spin.until(() -> !leader().status().rejectsWrites());
     }

@@ -86,8 +86,28 @@ class CommandVersionsTest {
     }
 
     @Test
+    void shouldActivateAVersionBeforeTheFirstSessionWhenANewClusterLacksAMember() {
+        try (cluster) {
+            cluster.stop(3);
+            restart(1, 1, UNCHANGED);
+            restart(2, 1, UNCHANGED);
+
+            cluster.open();
+
+            assertThat(cluster.commandVersion()).isEqualTo(1);
+            assertThatThrownBy(() -> {
+                        cluster.start(3, 0, UNCHANGED);
+                        cluster.write();
+                    })
+                    .rootCause()
+                    .hasMessageContaining("version=1, newest supported version=0");
+        }
+    }
+
+    @Test
     void shouldWaitForADisconnectedMember() {
         try (cluster) {
+            cluster.write();
             cluster.stop(3);
             restart(1, 1, UNCHANGED);
             restart(2, 1, UNCHANGED);

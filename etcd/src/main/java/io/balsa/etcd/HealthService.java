@@ -21,6 +21,10 @@ final class HealthService {
     private static final String LOCAL_READ = "serializable_read";
     private static final String LINEARIZABLE_READ = "linearizable_read";
     private static final String CORRUPTION = "data_corruption";
+    private static final String NON_LEARNER = "non_learner";
+    /** etcd has no such check, so it is listed only if it has something to report. */
+    private static final String WRITES = "writes";
+
     private static final int MOST_BLOCKED_S = 10;
 
     enum ServingStatus {
@@ -35,10 +39,10 @@ final class HealthService {
     record HealthCheckResponse(ServingStatus status) {}
 
     private final RaftNode node;
-    private final StoreAccess store;
+    private final NodeStoreAccess store;
     private final Alarms alarms;
 
-    HealthService(final RaftNode node, final StoreAccess store, final Alarms alarms) {
+    HealthService(final RaftNode node, final NodeStoreAccess store, final Alarms alarms) {
         this.node = node;
         this.store = store;
         this.alarms = alarms;
@@ -88,7 +92,11 @@ final class HealthService {
                 query -> CompletableFuture.completedFuture(
                         HttpPage.json("{\"etcdserver\":\"" + MaintenanceService.VERSION + "\",\"etcdcluster\":\""
                                 + MaintenanceService.VERSION.replaceAll("\\d+$", "0") + "\"}")));
-        Map.of("/livez", List.of(LOCAL_READ), "/readyz", List.of(CORRUPTION, LOCAL_READ, LINEARIZABLE_READ))
+        Map.of(
+                        "/livez",
+                        List.of(LOCAL_READ),
+                        "/readyz",
+                        List.of(CORRUPTION, LOCAL_READ, LINEARIZABLE_READ, NON_LEARNER, WRITES))
                 .forEach((path, checks) -> {
                     pages.put(path, query -> report(checks, query));
                     checks.forEach(check -> pages.put(path + "/" + check, query -> report(List.of(check), query)));
@@ -106,8 +114,16 @@ final class HealthService {
         if (!isLocal && node.status().leaderId() == 0) {
             return CompletableFuture.completedFuture(healthPage("RAFT NO LEADER"));
         }
-        return problem(isLocal ? LOCAL_READ : LINEARIZABLE_READ)
-                .thenApply(problem -> healthPage(problem.isEmpty() ? "" : "RANGE ERROR:" + problem));
+        return problem(isLocal ? LOCAL_READ : LINEARIZABLE_READ).thenCompose(problem -> {
+            if (!problem.isEmpty() || isLocal) {
+                return CompletableFuture.completedFuture(healthPage(problem.isEmpty() ? "" : "RANGE ERROR:" + problem));
+            }
+            final String obstacle =
+                    isExcluded("NOSPACE", query) ? "" : node.status().whyNoWrites();
+            return problem(WRITES)
+                    .thenApply(missing -> missing.isEmpty() ? obstacle : missing)
+                    .thenApply(reason -> healthPage(reason.isEmpty() ? "" : "WRITE ERROR:" + reason));
+        });
     }
 
     private static HttpPage healthPage(final String reason) {
@@ -121,18 +137,25 @@ final class HealthService {
         CompletableFuture<String> lines = CompletableFuture.completedFuture("");
         for (final String check : checks) {
             if (!isExcluded(check, query)) {
-                lines = lines.thenCombine(
-                        problem(check),
-                        (before, problem) -> before
-                                + (problem.isEmpty()
-                                        ? "[+]" + check + " ok\n"
-                                        : "[-]" + check + " failed: " + problem + "\n"));
+                lines = lines.thenCombine(problem(check), (before, problem) -> before + line(check, problem));
             }
         }
         final boolean isVerbose = query.containsKey("verbose");
         return lines.thenApply(text -> text.contains("[-]")
                 ? HttpPage.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text)
-                : HttpPage.text(HttpResponseStatus.OK, (isVerbose ? text : "") + "ok"));
+                : HttpPage.text(HttpResponseStatus.OK, (isVerbose || text.contains("[!]") ? text : "") + "ok"));
+    }
+
+    private String line(final String check, final String problem) {
+        if (!problem.isEmpty()) {
+            return "[-]" + check + " failed: " + problem + "\n";
+        }
+        if (!check.equals(WRITES)) {
+            return "[+]" + check + " ok\n";
+        }
+        // As in etcd, a full node stays ready: clients must reach it to read, and to make room.
+        final String obstacle = node.status().whyNoWrites();
+        return obstacle.isEmpty() ? "" : "[!]writes fail: " + obstacle + "\n";
     }
 
     private static boolean isExcluded(final String name, final Map<String, List<String>> query) {
@@ -143,6 +166,14 @@ final class HealthService {
     private CompletableFuture<String> problem(final String check) {
         if (check.equals(CORRUPTION)) {
             return CompletableFuture.completedFuture(alarms.isCorrupt() ? "alarm activated: CORRUPT" : "");
+        }
+        if (check.equals(NON_LEARNER)) {
+            return CompletableFuture.completedFuture(
+                    node.status().membership().isVoter(node.config().nodeId()) ? "" : "not supported for learner");
+        }
+        if (check.equals(WRITES)) {
+            // The linearizable read reports a missing leader.
+            return node.status().leaderId() == 0 ? CompletableFuture.completedFuture("") : store.whyNoHistory();
         }
         if (check.equals(LOCAL_READ)) {
             // A real read could wait for a leader, because a restarted node does not trust its rights yet. Another

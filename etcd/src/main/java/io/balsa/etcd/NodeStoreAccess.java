@@ -42,6 +42,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CLOSE_TIMEOUT_MS = 1000;
+    private static final long PROBE_WAIT_MS = 800;
 
     private final RaftNode node;
     private final BalsaClient client;
@@ -75,8 +76,20 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 .exceptionallyCompose(timeout -> CompletableFuture.failedFuture(missingHistory));
     }
 
+    /** Returns why commands fail for lack of a history, or an empty text. Waits a moment, because a starting node is about to turn it on. */
+    CompletableFuture<String> whyNoHistory() {
+        return history.copy()
+                .orTimeout(PROBE_WAIT_MS, TimeUnit.MILLISECONDS)
+                .handle((done, timeout) -> timeout == null ? "" : reasonOf(missingHistory));
+    }
+
+    private static String reasonOf(final Throwable failure) {
+        return String.valueOf(EtcdError.statusOf(failure).description());
+    }
+
     /** Turns on the store's history as soon as there is a leader. Blocks until the history is on, or until the thread is interrupted. */
     void keepHistory() {
+        String logged = "";
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 if (node.status().leaderId() != 0) {
@@ -84,7 +97,11 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                     return;
                 }
             } catch (final ExecutionException e) {
-                LOGGER.log(System.Logger.Level.DEBUG, "the store keeps no history yet, will try again", e);
+                final String reason = reasonOf(missingHistory);
+                if (!reason.equals(logged)) {
+                    logged = reason;
+                    LOGGER.log(System.Logger.Level.WARNING, "etcd.port accepts no writes yet: " + reason);
+                }
             } catch (final InterruptedException e) {
                 return;
             }
@@ -119,6 +136,13 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         try {
             KvResponses.revision(response);
         } catch (final KvException e) {
+            if (e.status() == KvStatus.UNSUPPORTED) {
+                throw Status.UNIMPLEMENTED
+                        .withDescription(
+                                "balsa: the commands for clients of etcd are not active: a member is down, runs an old release,"
+                                        + " or sets max.command.version; scripts/cluster status names it")
+                        .asRuntimeException();
+            }
             throw e.status() != KvStatus.USER_REQUIRED
                     ? e
                     : Status.FAILED_PRECONDITION

@@ -68,6 +68,16 @@ final class GatewayNode implements AutoCloseable {
         return nodes;
     }
 
+    /** Returns a launcher for nodes that activate no newer command version. */
+    static BiFunction<NodeConfig, KvStateMachine, RaftNode> upTo(final int commandVersion) {
+        return (config, store) -> RaftNode.launch(
+                NodeConfig.builder()
+                        .properties(config.toProperties())
+                        .set(NodeSetting.MAX_COMMAND_VERSION, commandVersion)
+                        .build(),
+                store);
+    }
+
     static GatewayNode start(final Path folder) {
         return cluster(folder, 1).get(0);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.FreePorts;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.tls.TlsConfig;
@@ -43,7 +44,7 @@ final class ProbesTest {
             assertThat(node.post("lease/grant", "{'TTL':10.0}")).contains("database space exceeded");
             assertThat(node.get("/health")).isEqualTo("503 {\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}");
             assertThat(node.get("/health?exclude=CORRUPT&exclude=NOSPACE")).startsWith("200");
-            assertThat(node.get("/readyz")).isEqualTo("200 ok\n");
+            assertThat(node.get("/readyz")).startsWith("200").endsWith("[!]writes fail: the store is full\nok\n");
             assertThat(node.post("maintenance/status", "")).contains("memberID:1 alarm:NOSPACE");
             assertThat(node.post("maintenance/alarm", "")).contains("NOSPACE");
             final String put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} ";
@@ -61,6 +62,7 @@ final class ProbesTest {
             assertThat(node.post("kv/compaction", "{'revision':9}")).startsWith("200");
 
             assertThat(node.get("/health")).startsWith("200");
+            assertThat(node.get("/readyz")).isEqualTo("200 ok\n");
             assertThat(List.of(node.post("kv/put", PUT), node.post("kv/put", PUT)))
                     .allMatch(answer -> answer.startsWith("200"));
         }
@@ -88,6 +90,39 @@ final class ProbesTest {
             assertThat(node.post("kv/txn", "{'success':[{'request_range':{'key':'YQ==','serializable':true}}]}"))
                     .startsWith("200")
                     .contains("AAAA");
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldFailWhileTheCommandsOfTheGatewayAreNotActive() {
+        try (GatewayNode node =
+                GatewayNode.cluster(folder, 1, settings, GatewayNode.upTo(0)).get(0)) {
+            await(() -> node.get("/readyz").matches("(?s)503.*writes failed.*max.command.version.*"));
+
+            assertThat(node.get("/health")).startsWith("503").contains("max.command.version");
+            assertThat(node.get("/health?serializable=true")).startsWith("200");
+            assertThat(node.get("/livez")).startsWith("200");
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldNotBeReadyAsALearner() {
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
+        try (GatewayNode one = nodes.get(0);
+                GatewayNode two = nodes.get(1)) {
+            await(() -> two.get("/readyz").startsWith("200"));
+            await(() -> {
+                nodes.forEach(node -> node.node()
+                        .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2))
+                        .exceptionally(refused -> null)
+                        .join());
+                return !two.node().status().membership().isVoter(2);
+            });
+
+            assertThat(two.get("/readyz")).startsWith("503").contains("[-]non_learner failed");
+            assertThat(one.get("/readyz/non_learner")).startsWith("200");
         }
     }
 

@@ -1,23 +1,30 @@
 package io.balsa.kv.machine;
 
+import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells the node about the users of the store.
- *
- * @param callers returns the callers of the current state
- */
-public record KvGuard(Supplier<KvCallers> callers) implements StateGuard {
+/** Tells the node about the users of the store. */
+public record KvGuard(KvStateMachine store) implements StateGuard {
+    /** Length of an ordinary put in bytes. */
+    private static final int PUT_BYTES = 64 << 10;
+
+    @Override
+    public String whyNoWrites() {
+        if (store.alarms().findAny().isPresent()) {
+            return "a client has raised the alarm NOSPACE";
+        }
+        return store.room().sizeBytes() >= store.room().capacityBytes(PUT_BYTES) ? "the store is full" : "";
+    }
+
     @Override
     public boolean isGuarding() {
-        return callers.get().isEnabled();
+        return store.parts().access.callers().isEnabled();
     }
 
     @Override
@@ -37,6 +44,6 @@ public record KvGuard(Supplier<KvCallers> callers) implements StateGuard {
             final String user, final int version, final DirectBuffer command, final int offset, final int length) {
         return version < KvRequestLayout.STRICT_ACCESS_SINCE
                 ? null
-                : KvDenials.of(callers.get().identify(user, command, offset, length));
+                : KvDenials.of(store.parts().access.callers().identify(user, command, offset, length));
     }
 }

@@ -9,6 +9,7 @@ import io.balsa.monitoring.MetricsText;
 import io.balsa.node.settings.PartSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -47,6 +48,16 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
         return HttpPage.plain(OK, "ok");
     }
 
+    private String obstacles() {
+        final List<String> reasons = groups.running()
+                .map(group -> group.status().whyNoWrites())
+                .filter(reason -> !reason.isEmpty())
+                .toList();
+        return reasons.isEmpty()
+                ? ""
+                : ", with failing writes=" + reasons.size() + ": " + String.join("; ", new TreeSet<>(reasons));
+    }
+
     private HttpPage ready() {
         final HttpPage live = live();
         if (live.status() != OK) {
@@ -63,7 +74,8 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
                 groups.all().filter(group -> group.failure() != null).count();
         final long leaderless =
                 groups.running().filter(HostedGroup::lacksLeader).count();
-        final String counts = ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed;
+        final String counts =
+                ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
         return 2 * (failed + leaderless) > count
                 ? HttpPage.plain(UNAVAILABLE, "most groups cannot serve clients" + counts)
                 : HttpPage.plain(OK, "ok" + counts);

@@ -111,7 +111,9 @@ public final class NodePages {
                             + status.get(Figure.COMMIT_INDEX) + ", state age="
                             + TimeUnit.NANOSECONDS.toMillis(status.stateAgeNs()) + " ms");
         }
-        return HttpPage.plain(OK, "ok");
+        // The node stays ready: clients must reach it to read, and to make room.
+        final String obstacle = status.whyNoWrites();
+        return HttpPage.plain(OK, obstacle.isEmpty() ? "ok" : "ok for reads, but writes fail: " + obstacle);
     }
 
     /**

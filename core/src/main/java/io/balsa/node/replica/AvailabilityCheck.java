@@ -51,6 +51,7 @@ final class AvailabilityCheck {
     private final MissingLeader missingLeader;
     private final @Nullable LaterMembers laterMembers;
     private final PreferredLeader preferredLeader;
+    private final @Nullable WriteObstacles tickedObstacles;
 
     AvailabilityCheck(
             final ReplicaParts parts,
@@ -88,6 +89,9 @@ final class AvailabilityCheck {
                 parts.reports()::tellLagging,
                 host.clock().nanoTime());
         status = parts.status();
+        final WriteObstacles obstacles = new WriteObstacles(parts, requests);
+        status.useObstacles(obstacles);
+        tickedObstacles = host.hasGroups() ? null : obstacles;
         status.onFitness(fitness.cause(), fitness.sinceNs());
         hasRoom = peerId -> isFit.test(peerId) && !features.isBlockedBy(peerId, Feature.IMPAIRMENT_REPORTS);
         applyLag = new ApplyLag(
@@ -145,5 +149,8 @@ final class AvailabilityCheck {
         requests.refuseWrites(stuckCommits.isStuck());
         adminRequests.tick(stuckCommits.isStuck());
         strandedReads.tick(raft.lastIndex());
+        if (tickedObstacles != null) {
+            tickedObstacles.tick();
+        }
     }
 }

@@ -102,8 +102,9 @@ public final class Replica {
         hasGroups = host.hasGroups();
         poolIfSlow = hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? pool : null;
 
-        versions = new CommandVersions(nodeId, parts.newestCommandVersion(), raft, log, features, apply);
-        sessionOwners = new SessionOwners(config, host.clock(), apply, log, versions);
+        versions = new CommandVersions(
+                config, parts.stateMachine(), host.clock(), raft, log, features, apply, parts.status());
+        sessionOwners = new SessionOwners(config, host.clock(), apply, log);
         changes = new ChangeRequests(nodeId, raft, parts.handOver(), parts.adminRequests(), apply, host.replies());
         final LeaderClock clock =
                 new LeaderClock(host.timeMs(), raft, log, features, apply, versions, parts.stateMachine());

@@ -52,6 +52,7 @@ public final class PublishedStatus {
     private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
     private volatile Supplier<List<Member>> addresses = List::of;
     private volatile Supplier<@Nullable Impairment> shared = () -> null;
+    private volatile Supplier<String> obstacles = () -> "";
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
@@ -85,6 +86,14 @@ public final class PublishedStatus {
 
     public boolean rejectsWrites() {
         return rejectsWrites;
+    }
+
+    public String whyNoWrites() {
+        return obstacles.get();
+    }
+
+    public void useObstacles(final Supplier<String> reason) {
+        obstacles = reason;
     }
 
     public @Nullable Impairment impairment() {

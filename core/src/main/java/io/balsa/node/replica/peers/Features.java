@@ -59,12 +59,16 @@ public final class Features {
         return mask;
     }
 
-    /** Returns the newest command version that all members can apply. These versions belong to the service, so no table lists them. */
-    public int commonCommandVersion(final int ownVersion) {
+    /**
+     * Returns the newest command version that all members can apply. These versions belong to the service, so no table lists them.
+     *
+     * @param awaitsAll if false, a disconnected member counts with its last report, and a member that has never taken part does not count
+     */
+    public int commonCommandVersion(final int ownVersion, final boolean awaitsAll) {
         final Membership members = raft.membership();
-        int newest = isAllowed(Feature.COMMAND_VERSIONS) ? ownVersion : 0;
+        int newest = !awaitsAll || isAllowed(Feature.COMMAND_VERSIONS) ? ownVersion : 0;
         for (int slot = 0; slot < members.memberCount(); slot++) {
-            if (members.memberAt(slot) != nodeId) {
+            if (members.memberAt(slot) != nodeId && (awaitsAll || reports.hasTakenPart(members.memberAt(slot)))) {
                 newest = Math.min(newest, reports.commandVersionOf(members.memberAt(slot)));
             }
         }

@@ -211,6 +211,12 @@ public final class PeerReports implements IndexReportHandler {
         return commandVersionOf(peerId) != UNHEARD;
     }
 
+    /** Returns whether a peer has sent a report, or is known to have stored entries. */
+    boolean hasTakenPart(final int peerId) {
+        final Peer peer = find(peerId);
+        return peer != null && (peer.commandVersion != UNHEARD || peer.held.get() > 0);
+    }
+
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
         return commandVersionOf(peerId) == WITNESS;

@@ -81,6 +81,9 @@ public final class ClientRequests implements IngressHandler {
     /** Whether the state machine has rejected a command while its disk was full, and that disk is still full. */
     private boolean stateFull;
 
+    /** Whether the state machine has rejected the last command. Probes read it. */
+    private volatile boolean isLastRejected;
+
     private boolean othersFull;
     private int appendedCount;
 
@@ -200,7 +203,12 @@ public final class ClientRequests implements IngressHandler {
         if (isRefused(length + clock.entryBytes())) {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
-        if (!apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()))) {
+        final boolean isRejected =
+                !apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
+        if (isRejected != isLastRejected) {
+            isLastRejected = isRejected;
+        }
+        if (isRejected) {
             stateFull = apply.isDiskFull();
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
@@ -404,6 +412,11 @@ public final class ClientRequests implements IngressHandler {
      */
     public void refuseWrites(final boolean isRefusing) {
         othersFull = isRefusing;
+    }
+
+    /** Returns whether the state machine had no room for the last command. Any thread may call this. */
+    public boolean isLastRejected() {
+        return isLastRejected;
     }
 
     /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */

@@ -7,9 +7,13 @@ import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
+import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.settings.PartSettings;
+import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,32 +22,44 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The leader activates the version with a log entry. If a membership change is in progress, the leader waits for its end, because a new
  * member may run an older build.
  *
+ * <p>A <em>new</em> group has applied no command and has no snapshot. It must work as soon as a majority runs. So it waits for the other
+ * members only during the first election timeout of this replica. If such a member later starts with an older build, it stops at the entry.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 public final class CommandVersions {
     private static final int PAYLOAD_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + VersionEntryEncoder.BLOCK_LENGTH;
 
-    private final int nodeId;
     private final int ownVersion;
+    /** Newest version of the state machine. It may be active although a setting keeps {@code ownVersion} lower. */
+    private final int knownVersion;
+
     private final Raft raft;
     private final LogStore log;
     private final Features features;
     private final ApplyAgent apply;
+    private final PublishedStatus status;
+    private final NanoClock clock;
+    private final long awaitsAllUntilNs;
     /** Index of the last entry that this node has appended to activate a command version. Another leader may have replaced that entry. */
     private long raisedIndex;
 
     private long raisedTerm;
 
-    /** @param ownVersion newest version that this node can apply */
     public CommandVersions(
-            final int nodeId,
-            final int ownVersion,
+            final NodeConfig config,
+            final StateMachine stateMachine,
+            final NanoClock clock,
             final Raft raft,
             final LogStore log,
             final Features features,
-            final ApplyAgent apply) {
-        this.nodeId = nodeId;
-        this.ownVersion = ownVersion;
+            final ApplyAgent apply,
+            final PublishedStatus status) {
+        ownVersion = PartSettings.newestCommandVersion(config, stateMachine);
+        knownVersion = stateMachine.commandVersion();
+        awaitsAllUntilNs = clock.nanoTime() + PartSettings.electionTimeoutNs(config);
+        this.clock = clock;
+        this.status = status;
         this.raft = raft;
         this.log = log;
         this.features = features;
@@ -52,8 +68,8 @@ public final class CommandVersions {
 
     /** Activates a newer version if that is possible now. Called once per tick. */
     public void tick() {
-        if (raft.isLeader() && isInForceKnown() && raft.status().unappliedMembershipIndex() == 0) {
-            final int version = features.commonCommandVersion(ownVersion);
+        if (raft.isLeader() && isInForceKnown()) {
+            final int version = possibleVersion(!isNew() || clock.nanoTime() - awaitsAllUntilNs < 0);
             if (version > apply.commandVersion()) {
                 raise(version);
             }
@@ -61,21 +77,41 @@ public final class CommandVersions {
     }
 
     /**
+     * Returns whether the next entry will be applied with the version that is active now, and no newer version is due. Otherwise the caller
+     * must try again later: a command would be rejected only because it came too early.
+     */
+    boolean trySettle() {
+        if (isSettled()) {
+            return true;
+        }
+        tick();
+        return false;
+    }
+
+    private boolean isNew() {
+        return apply.commandVersion() == 0
+                && apply.commandCount() == 0
+                && raft.status().baseIndex() == 0
+                && status.get(PublishedStatus.Figure.SNAPSHOT_INDEX) == 0;
+    }
+
+    private int possibleVersion(final boolean awaitsAll) {
+        return raft.status().unappliedMembershipIndex() == 0 ? features.commonCommandVersion(ownVersion, awaitsAll) : 0;
+    }
+
+    /**
      * Returns whether the active command version is known: no entry in the log can still activate another version. This leader must have
      * applied all entries of earlier leaders. If it has appended an entry that activates a version, it must have applied that entry, too.
      */
-    boolean isInForceKnown() {
+    private boolean isInForceKnown() {
         return !apply.isAwaitingRestore()
                 && apply.appliedTerm() == raft.term()
                 && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
     }
 
-    /**
-     * Returns whether the active command version is known, and no newer one can be activated now. The result can change when a member
-     * connects or is upgraded, or when a full disk has space again.
-     */
-    boolean isSettled() {
-        return isInForceKnown() && (features.commonCommandVersion(ownVersion) <= apply.commandVersion() || !hasRoom());
+    private boolean isSettled() {
+        return apply.commandVersion() >= knownVersion
+                || (isInForceKnown() && (possibleVersion(!isNew()) <= apply.commandVersion() || !hasRoom()));
     }
 
     private boolean hasRoom() {
@@ -92,7 +128,7 @@ public final class CommandVersions {
             log.append(index, raft.term(), EntryType.VERSION, payload, 0, PAYLOAD_LENGTH);
             raisedIndex = index;
             raisedTerm = raft.term();
-            NodeEvents.versionRaised(nodeId, version, index);
+            NodeEvents.versionRaised(raft.status().config().nodeId(), version, index);
         }
     }
 }

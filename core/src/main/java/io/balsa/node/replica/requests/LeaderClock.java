@@ -139,10 +139,12 @@ public final class LeaderClock {
      * Sets the clock for a command, unless it was already set in this duty cycle. The log must have room for the command plus
      * {@link #entryBytes}.
      *
-     * @return false if the command must wait, because this node does not know yet whether the clock is used. Either the node is loading a
-     *     snapshot, or an unapplied entry may activate the command version that starts the clock
+     * @return false if the command must wait, because the node is loading a snapshot, or the command version may be about to change
      */
     boolean beforeCommand() {
+        if (!versions.trySettle()) {
+            return false;
+        }
         if (!isUsed) {
             return true;
         }
@@ -150,7 +152,7 @@ public final class LeaderClock {
             return false;
         }
         if (apply.commandVersion() < timedSince) {
-            return versions.isInForceKnown();
+            return true;
         }
         // Only the command that has waited for space uses the time entry of an earlier cycle. The commands after it may
         // have arrived much later, so they get a new time entry.

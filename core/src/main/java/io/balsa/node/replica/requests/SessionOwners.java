@@ -20,7 +20,6 @@ public final class SessionOwners implements SessionGuard {
     private final ApplyAgent apply;
     private final SessionUsers users;
     private final LogStore log;
-    private final CommandVersions versions;
     private final NanoClock clock;
     /** A leader that cannot reach a majority steps down within this time. */
     private final long stepDownNs;
@@ -29,19 +28,13 @@ public final class SessionOwners implements SessionGuard {
 
     private long unknownSinceNs;
 
-    public SessionOwners(
-            final NodeConfig config,
-            final NanoClock clock,
-            final ApplyAgent apply,
-            final LogStore log,
-            final CommandVersions versions) {
+    public SessionOwners(final NodeConfig config, final NanoClock clock, final ApplyAgent apply, final LogStore log) {
         tls = config.tls().mode();
         this.clock = clock;
         stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
         this.apply = apply;
         users = apply.users();
         this.log = log;
-        this.versions = versions;
     }
 
     /**
@@ -51,15 +44,6 @@ public final class SessionOwners implements SessionGuard {
     @Override
     public @Nullable String ownerFor(final String user) {
         return user.isEmpty() && tls != TlsMode.REQUIRED ? null : user;
-    }
-
-    /**
-     * {@inheritDoc} A request to open a session waits until it is clear whether the cluster supports session owners. Otherwise the first
-     * sessions of a new cluster would never get an owner.
-     */
-    @Override
-    public boolean canOpenOwned() {
-        return !users.areKnown() || (apply.tryKeepAtHand() && (users.areActive() || versions.isSettled()));
     }
 
     @Override
