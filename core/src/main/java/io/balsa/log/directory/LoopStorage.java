@@ -41,9 +41,7 @@ public interface LoopStorage extends AutoCloseable {
     int flush();
 
     /** Returns whether no sync can complete until the disk has room. */
-    default boolean isOutOfRoom() {
-        return false;
-    }
+    boolean isOutOfRoom();
 
     /** Does the work that depends on the time. */
     default void tick(final long nowNs) {}

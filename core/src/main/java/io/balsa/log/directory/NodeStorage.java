@@ -119,6 +119,11 @@ public final class NodeStorage implements LoopStorage, ReplicaStorage {
     }
 
     @Override
+    public boolean isOutOfRoom() {
+        return log.isOutOfRoom();
+    }
+
+    @Override
     public int flush() {
         return log.doWork();
     }

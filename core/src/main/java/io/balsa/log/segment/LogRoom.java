@@ -29,10 +29,16 @@ final class LogRoom {
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 32 << 20;
 
+    /** Ample space for the records of a cut and the manifest. */
+    private static final int CUT_RECORDS_BYTES = 1 << 20;
+
     private final AppendBuffer tail;
     private final SegmentAllocator allocator;
     private final Runnable flush;
     private final RoomToOverwrite roomToOverwrite;
+
+    /** Length of the entries that queued cuts will overwrite with zeroes. */
+    private long cutBytes;
 
     /**
      * Creates the check for one log.
@@ -91,9 +97,26 @@ final class LogRoom {
         return hasSpare(0);
     }
 
+    boolean isCopyOnWrite() {
+        return roomToOverwrite.leftBytes() != Long.MAX_VALUE;
+    }
+
+    void wantForCut(final long bytes) {
+        cutBytes = bytes;
+    }
+
+    boolean isCutWanted() {
+        return cutBytes > 0;
+    }
+
+    /** Returns whether the queued cuts fit. The file system may release the old bytes only when all of them are overwritten. */
+    boolean isForCut() {
+        return cutBytes == 0 || roomToOverwrite.leftBytes() >= cutBytes + CUT_RECORDS_BYTES;
+    }
+
     /** Returns why there is no room. */
     String refusal() {
-        return roomToOverwrite.isEnough()
+        return roomToOverwrite.isEnough() && isForCut()
                 ? allocator.refusal()
                 : "the file system is copy-on-write, so it needs space for"
                         + " overwriting files, but has no more than " + roomToOverwrite.leftBytes() + " bytes left";

@@ -65,6 +65,8 @@ public final class QueuedLog implements ReplicaLog {
         this.sync = sync;
         makeSpare = () -> log.makeSpare(0);
         writeHeader = log::flush;
+        // On such a disk, a cut may fail to keep the longest file, whose room was promised to the new entries.
+        waitsForRoom = log.room().isCopyOnWrite();
     }
 
     /**
@@ -75,8 +77,12 @@ public final class QueuedLog implements ReplicaLog {
         waitsForRoom = true;
     }
 
-    /** Returns whether frames {@linkplain #waitForRoom wait for room}. */
+    /** Returns whether a cut or frames {@linkplain #waitForRoom wait for room}. */
     public boolean isOutOfRoom() {
+        if (log.room().isCutWanted()) {
+            // The cut comes first, because it may make room for the frames.
+            return !log.room().isForCut();
+        }
         return waiting.count() > 0 && mayWaitForRoom() && log.isSpareRefusedFor(waiting.offsetOf(1));
     }
 
@@ -199,10 +205,29 @@ public final class QueuedLog implements ReplicaLog {
         requireBetween(fromIndex, firstIndex(), lastIndex());
         fallBehind();
         if (fromIndex < firstWaitingIndex) {
+            log.room().wantForCut(log.room().isCopyOnWrite() ? storedBytesFrom(fromIndex) : 0);
             firstWaitingIndex = fromIndex;
-            steps.add(() -> log.beginTruncate(fromIndex));
+            steps.add(() -> beginCut(fromIndex));
         }
         waiting.keepFirst((int) (fromIndex - firstWaitingIndex));
+    }
+
+    private Runnable beginCut(final long fromIndex) {
+        final boolean isLast = fromIndex == firstWaitingIndex;
+        if (isLast) {
+            log.room().wantForCut(0);
+        }
+        return log.beginTruncate(fromIndex);
+    }
+
+    private long storedBytesFrom(final long fromIndex) {
+        final LogRange range = new LogRange();
+        long bytes = 0;
+        for (long index = fromIndex; index <= log.lastIndex(); index += range.entryCount()) {
+            log.map(index, Math.toIntExact(log.lastIndex() - index + 1), MOST_WAITING_BYTES, range);
+            bytes += range.length();
+        }
+        return bytes;
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.balsa.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.disk.CopyingDisk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.segment.LogFixture.Entry;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +41,42 @@ class QueuedLogTest {
 
     private static DataDirectory open(final SimDisk disk) {
         return DataDirectory.open(disk, Path.of("/data"), 7, 1, 1, LogFixture.CONFIG);
+    }
+
+    /** The short entry fits after the cut. The long one needs a new file. */
+    @ParameterizedTest
+    @CsvSource({"4000, 100", "2000000, 100000"})
+    void shouldWaitWhenACopyOnWriteDiskHasNoRoomToReplaceEntries(final long leftBytes, final int length) {
+        final AtomicLong left = new AtomicLong(1 << 30);
+        final DataDirectory directory = DataDirectory.open(
+                CopyingDisk.of(new SimDisk(), left::get), Path.of("/data"), 7, 1, 1, LogFixture.CONFIG);
+        try (NodeStorage storage =
+                new NodeStorage(directory, new int[] {1}, SyncPolicy.EVERY_BATCH, () -> 0, () -> {})) {
+            LogFixture.append(storage.log(), 8, 1, 1000);
+            storage.log().requestSync(1);
+            work(storage);
+            left.set(leftBytes);
+
+            storage.log().truncateSuffix(2);
+            LogFixture.append(storage.log(), 2, length);
+            storage.log().requestSync(2);
+            work(storage);
+
+            assertThat(storage.isOutOfRoom()).isTrue();
+            assertThat(storage.sync().completedSequence()).isOne();
+            left.set(1 << 30);
+            work(storage);
+            assertThat(storage.sync().completedSequence()).isEqualTo(2);
+            assertThat(LogFixture.read(storage.files())).containsExactly(new Entry(1, 1000), new Entry(2, length));
+        }
+    }
+
+    private static void work(final NodeStorage storage) {
+        for (int i = 0; i < 100; i++) {
+            storage.flush();
+            storage.sync().doWork();
+            storage.files().prepare();
+        }
     }
 
     /** Each sync stalls, with all its locks, until another thread has completed a duty cycle. */
