@@ -42,6 +42,15 @@ public interface Disk {
     /** Returns whether the path exists and is a directory. */
     boolean isDirectory(Path path);
 
+    /**
+     * Returns whether the path is an ordinary file. Opening a pipe or a device may block.
+     *
+     * @hidden only the node uses it
+     */
+    default boolean isFile(final Path path) {
+        return exists(path) && !isDirectory(path);
+    }
+
     /** Returns the files and directories in a directory, sorted by name. */
     List<Path> list(Path directory) throws IOException;
 

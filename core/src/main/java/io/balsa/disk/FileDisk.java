@@ -80,6 +80,12 @@ public final class FileDisk implements Disk {
         return Files.isDirectory(path);
     }
 
+    /** @hidden only the node uses it */
+    @Override
+    public boolean isFile(final Path path) {
+        return Files.isRegularFile(path);
+    }
+
     @Override
     public List<Path> list(final Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {

@@ -119,6 +119,34 @@ public final class DataDirectory implements AutoCloseable {
         return open(disk, path, identity.clusterId(), identity.nodeId(), identity.incarnation(), config);
     }
 
+    /**
+     * Checks that a node may use a directory. Takes no lock, writes nothing, and does not read the log.
+     *
+     * @throws StorageException if the directory belongs to another node or to a host, or holds {@link StrayData}
+     */
+    public static void check(
+            final Disk disk, final Path path, final long clusterId, final int nodeId, final boolean isWitness) {
+        StrayData.refuseIfNew(disk, path);
+        if (!disk.exists(IdentityFile.pathIn(path))) {
+            return;
+        }
+        try {
+            final IdentityFile stored = IdentityFile.read(disk, path);
+            if (stored.complete() && hasTerm(disk, path, stored.identity())) {
+                final StorageIdentity asked =
+                        new StorageIdentity(clusterId, nodeId, stored.identity().incarnation());
+                if (!isSame(asked, stored.identity())) {
+                    throw another(path, asked, stored.identity());
+                }
+                if (stored.isWitness() != isWitness) {
+                    throw otherKind(path, stored.isWitness());
+                }
+            }
+        } catch (final IOException e) {
+            throw unusable(path, e);
+        }
+    }
+
     /** Returns the identity of the node that owns the directory. */
     public StorageIdentity identity() {
         return identity;
@@ -346,9 +374,12 @@ public final class DataDirectory implements AutoCloseable {
      */
     private static boolean hasPromised(
             final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {
+        return hasTerm(disk, path, identity) || hasEntries(disk, path, identity, config);
+    }
+
+    private static boolean hasTerm(final Disk disk, final Path path, final StorageIdentity identity) {
         return StateFile.HARD_STATE.inspect(disk, path, identity).stream()
-                        .anyMatch(slot -> slot == null || slot.term() > 0)
-                || hasEntries(disk, path, identity, config);
+                .anyMatch(slot -> slot == null || slot.term() > 0);
     }
 
     /** Returns whether the log of a node has, or had, any entries. */

@@ -25,7 +25,7 @@ import java.nio.file.Path;
  * @param loopCount number of shared logs in a {@link HostDirectory}; 0 for a node with one group
  */
 record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembers, boolean isWitness, int loopCount) {
-    private static final String NAME = "node.id";
+    static final String NAME = "node.id";
 
     /**
      * The bit of the format version that stores {@link #isWitness}. A version bit is used because older releases then reject the directory.

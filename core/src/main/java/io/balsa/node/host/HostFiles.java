@@ -6,6 +6,7 @@ import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.directory.NodeStorage;
+import io.balsa.log.directory.StrayData;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.CutTail;
 import io.balsa.log.shared.SharedLog;
@@ -23,6 +24,7 @@ public final class HostFiles {
     /** Locks and recovers the directory of a node with one group. Creates it if it does not exist. */
     public static NodeStorage openNode(
             final Environment environment, final NodeConfig config, final Runnable onSynced) {
+        StrayData.refuseIfNew(environment.disk(), config.dataDirectory());
         final DataDirectory directory = DataDirectory.open(
                 environment.disk(),
                 config.dataDirectory(),
@@ -50,6 +52,7 @@ public final class HostFiles {
 
     /** Locks the directory of a host with many groups, and creates what is missing. It may have more loops from an earlier start. */
     public static HostDirectory openHost(final Environment environment, final NodeConfig config, final int loopCount) {
+        StrayData.refuseIfNew(environment.disk(), config.dataDirectory());
         final StorageIdentity identity =
                 new StorageIdentity(config.clusterId(), config.nodeId(), environment.nextRandom());
         return HostDirectory.open(

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools.cluster;
 
+import io.balsa.disk.FileDisk;
 import io.balsa.kv.tools.ClusterEtcd;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.NodeProfile;
@@ -7,6 +8,7 @@ import io.balsa.kv.tools.nodes.ClusterLock;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.kv.tools.server.ServerProgram;
+import io.balsa.log.directory.StrayData;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -142,6 +144,9 @@ final class ClusterStart {
                 ? wantedPort
                 : existing.map(cluster -> cluster.nodes().get(0).member().peerPort())
                         .orElse(DEFAULT_FIRST_PORT);
+        if (existing.isEmpty()) {
+            StrayData.refuse(new FileDisk(), folder);
+        }
         return ClusterProcesses.create(folder, nodes, firstPort, profile);
     }
 

@@ -1,5 +1,7 @@
 package io.balsa.kv.tools.server;
 
+import io.balsa.disk.FileDisk;
+import io.balsa.disk.StorageException;
 import io.balsa.kv.KvGateways;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.KvStateMachine;
@@ -8,6 +10,7 @@ import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.SettingsFile;
+import io.balsa.log.directory.DataDirectory;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -146,6 +149,16 @@ public final class ServerProgram implements Callable<Integer> {
         }
         checkWritable("data.dir", existing);
         checkWritable("archive.dir", node.archiveDirectory());
+        try {
+            DataDirectory.check(
+                    new FileDisk(),
+                    node.dataDirectory(),
+                    node.clusterId(),
+                    node.nodeId(),
+                    node.isOn(NodeSetting.WITNESS));
+        } catch (final StorageException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private static void checkWritable(final String key, final @Nullable Path directory) {
