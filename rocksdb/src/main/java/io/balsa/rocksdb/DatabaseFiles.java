@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.disk.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -16,17 +17,31 @@ import org.rocksdb.RocksDB;
 final class DatabaseFiles {
     private DatabaseFiles() {}
 
-    /** Loads the native library. RocksDB itself would leave a copy in the temporary folder each time the process is killed. */
-    static synchronized void loadLibrary() throws IOException {
-        if (RocksDB.rocksdbVersion() == null && System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
-            final Path unpacked = Files.createTempDirectory("balsa-rocksdb");
-            try {
-                NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
-            } finally {
-                IoUtil.delete(unpacked.toFile(), true);
+    /** Loads the native library. */
+    static synchronized void loadLibrary() {
+        final String chosen = System.getenv("ROCKSDB_SHAREDLIB_DIR");
+        try {
+            if (RocksDB.rocksdbVersion() == null && chosen == null) {
+                loadTemporaryCopy();
             }
+            RocksDB.loadLibrary();
+        } catch (final IOException | RuntimeException | UnsatisfiedLinkError e) {
+            throw new StorageException(
+                    "the native library of RocksDB cannot be loaded: folder="
+                            + (chosen == null ? System.getProperty("java.io.tmpdir") : chosen) + ", cause=" + e
+                            + "; set the environment variable ROCKSDB_SHAREDLIB_DIR to a writable folder that is not mounted with noexec",
+                    e);
         }
-        RocksDB.loadLibrary();
+    }
+
+    /** RocksDB itself would leave a copy in the temporary folder each time the process is killed. */
+    private static void loadTemporaryCopy() throws IOException {
+        final Path unpacked = Files.createTempDirectory("balsa-rocksdb");
+        try {
+            NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
+        } finally {
+            IoUtil.delete(unpacked.toFile(), true);
+        }
     }
 
     /** Creates a checkpoint from the files of a running database. */

@@ -81,6 +81,9 @@ public final class DiskState {
         try {
             lengthBytes = folder.prepare();
             writtenIndex = machine.open(folder.path());
+        } catch (final StorageException e) {
+            // Its message already says what to do.
+            throw e;
         } catch (final IOException | RuntimeException e) {
             throw unreadable(e);
         }
