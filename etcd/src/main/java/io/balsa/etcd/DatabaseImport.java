@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -48,6 +49,9 @@ public final class DatabaseImport implements EtcdFormats {
     private static final int PIECE_LENGTH = 64 << 10;
     private static final MessageType<KeyValue> RECORD = MessageType.of(KeyValue.class);
 
+    /** These versions store records, leases and users alike. A file from before 3.6 has no version, or an empty one during its upgrade. */
+    private static final Pattern KNOWN_VERSIONS = Pattern.compile("(3\\.[4-7]\\.\\d+)?");
+
     /** Creates the reader. */
     public DatabaseImport() {}
 
@@ -59,6 +63,7 @@ public final class DatabaseImport implements EtcdFormats {
             final FileTime changed = Files.getLastModifiedTime(path);
             final BoltReader file = new BoltReader(channel);
             verify(file, channel.size(), progress);
+            readAll(file, "meta", DatabaseImport::requireKnownVersion);
             final StoreImport changes = new StoreImport(store.parts().store, compactedRevision(file));
             readAll(file, "key", (key, value) -> {
                 addChange(changes, key, value);
@@ -100,6 +105,15 @@ public final class DatabaseImport implements EtcdFormats {
         final String found = HexFormat.of().formatHex(hash.digest());
         if (hashLength > 0 && !found.equals(expected)) {
             throw new IllegalArgumentException("wrong checksum: expected=" + expected + ", found=" + found);
+        }
+    }
+
+    private static void requireKnownVersion(final byte[] key, final byte[] value) {
+        if (new String(key, UTF_8).equals("storageVersion")
+                && !KNOWN_VERSIONS.matcher(new String(value, UTF_8)).matches()) {
+            throw new UncheckedIOException(new IOException("unknown storage version: expected=3.4 to 3.7, found="
+                    + KvText.bytes(new UnsafeBuffer(value), 0, value.length)
+                    + "; use a newer release of Balsa, or downgrade etcd and save a new snapshot"));
         }
     }
 

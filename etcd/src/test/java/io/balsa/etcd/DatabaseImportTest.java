@@ -11,6 +11,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.FileDisk;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.etcd.bolt.BoltBucket;
 import io.balsa.etcd.bolt.BoltFile;
 import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.kv.KvException;
@@ -240,6 +241,34 @@ final class DatabaseImportTest {
                                     .enabled(true),
                             1),
                     file);
+            file.finish();
+            return Files.write(folder.resolve("db"), scratch.read(0, (int) scratch.length()));
+        }
+    }
+
+    @Test
+    void shouldImportOnlyKnownStorageVersions() throws IOException {
+        for (final String version : List.of("", "3.6.0", "3.7.0")) {
+            assertThat(restore(withVersion(version), folder.resolve("new" + version)))
+                    .as("%s", errors)
+                    .isZero();
+        }
+        for (final String version : List.of("3.8.0", "3.60.0", "4.0.0", "next")) {
+            assertThat(restore(withVersion(version), folder.resolve("refused"))).isOne();
+            assertThat(errors.toString())
+                    .contains("unknown storage version", version)
+                    .doesNotContain("damaged");
+        }
+    }
+
+    private Path withVersion(final String version) throws IOException {
+        try (ScratchFile scratch = new ScratchFile(folder, 0)) {
+            final BoltFile file = new BoltFile(scratch);
+            file.bucket("key").finish();
+            file.bucket("lease").finish();
+            final BoltBucket meta = file.bucket("meta");
+            meta.add("storageVersion".getBytes(UTF_8), version.getBytes(UTF_8));
+            meta.finish();
             file.finish();
             return Files.write(folder.resolve("db"), scratch.read(0, (int) scratch.length()));
         }
