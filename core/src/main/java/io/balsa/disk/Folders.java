@@ -30,18 +30,23 @@ public final class Folders {
             }
         }
         try {
-            disk.createDirectories(unfinished);
-            try {
-                content.writeTo(unfinished);
-                disk.syncDirectory(unfinished);
-            } catch (final IOException | RuntimeException e) {
-                delete(disk, unfinished);
-                throw e;
-            }
+            create(disk, unfinished, content);
             disk.rename(unfinished, folder);
             disk.syncWayTo(folder);
         } catch (final IOException e) {
             throw StorageException.of("the folder cannot be written", folder, e);
+        }
+    }
+
+    /** Creates and fills a new folder. Deletes it again if that fails. */
+    public static void create(final Disk disk, final Path folder, final Content content) throws IOException {
+        disk.createDirectories(folder);
+        try {
+            content.writeTo(folder);
+            disk.syncDirectory(folder);
+        } catch (final IOException | RuntimeException e) {
+            delete(disk, folder);
+            throw e;
         }
     }
 

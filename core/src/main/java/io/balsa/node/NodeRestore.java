@@ -7,13 +7,14 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -25,9 +26,11 @@ import java.util.function.LongConsumer;
  * other in the handshake. Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the
  * old cluster.
  *
- * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. But a crash can leave
- * other nodes with empty directories. These nodes could elect a leader and overwrite the restored data. To prevent this, the caller must
- * first create the directories of all nodes in a temporary place. It then moves them to their final place.
+ * <p>Each machine may restore its own node. Nodes form a cluster only if they were restored from the same state, with the same members.
+ *
+ * <p>A crash can leave a directory incomplete, and other nodes with empty directories. These nodes could elect a leader and serve an empty
+ * state. To prevent this, the caller must first create the directories of all nodes in a temporary place. It then moves them to their final
+ * place.
  *
  * <p>Threading: stateless; does blocking disk I/O.
  */
@@ -55,24 +58,6 @@ public final class NodeRestore {
             final int nodeId,
             final List<Integer> memberIds,
             final LongConsumer progress) {
-        return restore(disk, backup, dataDirectory, clusterId, nodeId, memberIds, 0, progress);
-    }
-
-    /**
-     * Creates the data directory of a node that works only with nodes of the same origin.
-     *
-     * @param origin number of the log's origin; 0 lets the first leader choose it
-     * @hidden only the command line uses it
-     */
-    public static SnapshotFile restore(
-            final Disk disk,
-            final Path backup,
-            final Path dataDirectory,
-            final long clusterId,
-            final int nodeId,
-            final List<Integer> memberIds,
-            final long origin,
-            final LongConsumer progress) {
         requireNewCluster(SnapshotCopy.describe(disk, backup), clusterId);
         if (!memberIds.contains(nodeId)) {
             throw new IllegalArgumentException("not a member: nodeId=" + nodeId + ", members=" + memberIds);
@@ -82,16 +67,20 @@ public final class NodeRestore {
                 memberIds.stream().mapToInt(Integer::intValue).sorted().toArray();
         final Membership membership = Membership.ofVoters(members);
         requireEmpty(disk, dataDirectory);
+        final long origin = new BackupDigest()
+                .addState(disk, backup, bytes -> progress.accept(0))
+                .add(clusterId)
+                .add(Arrays.stream(members).asLongStream().toArray())
+                .toOrigin();
         final SnapshotFile adopted = SnapshotCopy.adopt(disk, backup, dataDirectory, identity, membership, progress);
         try (DataDirectory directory = DataDirectory.open(
                 disk, dataDirectory, clusterId, nodeId, identity.incarnation(), LogConfig.defaults(), members)) {
             directory.state().store(adopted.head().term(), 0);
             directory.state().force();
-            final Origin given =
-                    new Origin(origin, adopted.head().index(), adopted.head().term());
             directory
                     .state()
-                    .writeOrigin(given.isKnown() ? new OriginMark(given, false) : OriginMark.restoredAt(given.index()));
+                    .writeOrigin(OriginMark.restored(
+                            origin, adopted.head().index(), adopted.head().term()));
             try (SegmentedLog log = directory.openLog()) {
                 log.reset(adopted.head().index(), adopted.head().term());
             }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -83,18 +84,23 @@ public final class SnapshotCopy {
      * @param to path of the copy, which must not exist yet
      */
     public static SnapshotFile copy(final Disk disk, final Path from, final Path to, final LongConsumer progress) {
-        return copy(disk, SnapshotReader.open(disk, from), to, progress);
+        return copy(disk, SnapshotReader.open(disk, from), to, head -> head, progress);
     }
 
     /** Same as {@link #copy(Disk, Path, Path, LongConsumer)} for an open file, for example a file on another machine. Closes the file. */
     public static SnapshotFile copy(final Disk disk, final DiskFile from, final Path to, final LongConsumer progress) {
-        return copy(disk, SnapshotReader.of(disk, from), to, progress);
+        return copy(disk, SnapshotReader.of(disk, from), to, head -> head, progress);
     }
 
-    private static SnapshotFile copy(
-            final Disk disk, final SnapshotReader from, final Path to, final LongConsumer progress) {
+    /** Copies a snapshot with a changed head, and closes the reader. The change must not affect how the content is read. */
+    public static SnapshotFile copy(
+            final Disk disk,
+            final SnapshotReader from,
+            final Path to,
+            final UnaryOperator<SnapshotHead> change,
+            final LongConsumer progress) {
         try (from) {
-            return write(disk, from, from.head(), to, from.head().hasFiles(), progress);
+            return write(disk, from, change.apply(from.head()), to, from.head().hasFiles(), progress);
         }
     }
 

@@ -85,7 +85,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     }
 
     /** Creates a reader for an open file and checks its head and end. The reader closes the file. */
-    static SnapshotReader of(final Disk disk, final DiskFile file) {
+    public static SnapshotReader of(final Disk disk, final DiskFile file) {
         boolean done = false;
         try {
             final SnapshotReader reader = open(disk, file);

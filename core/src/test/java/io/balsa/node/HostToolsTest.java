@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.Folders;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.data.BackupProgram;
@@ -12,6 +13,7 @@ import io.balsa.kv.tools.data.LogProgram;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
 import io.balsa.testing.Background;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +36,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -44,6 +47,9 @@ class HostToolsTest {
 
     @TempDir
     Path root;
+
+    @RegisterExtension
+    private final CapturedLog network = new CapturedLog("io.balsa.network");
 
     private final StringWriter errors = new StringWriter();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -77,6 +83,81 @@ class HostToolsTest {
     }
 
     @Test
+    void shouldRefuseEveryMixtureOfTwoBackups() throws IOException {
+        backUpTwice();
+        Files.writeString(root.resolve("ids"), "0\n1\n2\n3\n4\n5\nend\n");
+        final String other = "belongs to another backup or another group";
+
+        assertRefusedWith("tuesday/group-1.snapshot", "group-1.snapshot", other);
+        assertRefusedWith("monday/group-2.snapshot", "group-1.snapshot", other);
+        assertRefusedWith("tuesday/group-1.snapshot", "group-9.snapshot", "unlisted");
+        assertRefusedWith("tuesday/groups.txt", "groups.txt", other);
+        assertRefusedWith("ids", "groups.txt", "a newer file");
+        assertRefusedWith("nothing", "groups.txt", "missing");
+        assertRefusedWith("nothing", "group-1.snapshot", "missing");
+    }
+
+    /** Replaces one file in a copy of a backup. */
+    private void assertRefusedWith(final String source, final String name, final String reason) throws IOException {
+        final FileDisk disk = new FileDisk();
+        final Path mixed = root.resolve("mixed");
+        Folders.delete(disk, mixed);
+        Folders.copy(disk, root.resolve("monday"), mixed, bytes -> {});
+        Folders.delete(disk, mixed.resolve(name));
+        Folders.copy(disk, root.resolve(source), mixed.resolve(name), bytes -> {});
+        errors.getBuffer().setLength(0);
+
+        backup(1, "verify ROOT/mixed");
+        assertThat(errors.toString()).contains(reason);
+        backup(1, "restore ROOT/mixed --to ROOT/new --cluster-id 46");
+        backup(1, "restore ROOT/mixed --to ROOT/new --cluster-id 46 --group " + (name.contains("9") ? 9 : 1));
+        assertThat(root.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void shouldRestoreABackupWithoutChecksumsIntoAnEmptyVolume() throws IOException {
+        Files.writeString(Files.createDirectory(root.resolve("all")).resolve("groups.txt"), "4\nend\n");
+        Files.createDirectories(root.resolve("new/lost+found"));
+        try (TestHosts hosts = start("old", 1, config -> config)) {
+            fill(hosts, 1);
+            backup(0, "create --group 4 --to ROOT/all/group-4.snapshot --at " + hosts.clientAddresses());
+        }
+
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+
+        assertThat(errors.toString()).contains("without checksums");
+        try (TestHosts hosts = start("new", 1, config -> config.clusterId(46))) {
+            check(hosts, 4);
+        }
+    }
+
+    @Test
+    void shouldConnectOnlyHostsThatWereRestoredFromTheSameBackup() throws IOException {
+        backUpTwice();
+        Files.createDirectory(root.resolve("new"));
+        for (int id = 1; id <= 3; id++) {
+            backup(0, "restore ROOT/" + (id < 3 ? "monday" : "tuesday") + " --cluster-id 46 --to ROOT/" + id);
+            Files.move(root.resolve(id + "/host-" + id), root.resolve("new/host-" + id));
+        }
+
+        try (TestHosts hosts = start("new", 3, config -> config.clusterId(46))) {
+            Spin.until(() -> !network.linesWith("hosts 3 and 1 were restored from different backups")
+                    .isEmpty());
+            check(hosts, 1);
+            assertThat(hosts.host(3).group(1).status().leaderId()).isZero();
+        }
+    }
+
+    private void backUpTwice() {
+        try (TestHosts hosts = start("old", 1, config -> config)) {
+            fill(hosts, 1);
+            backup(0, "create --all-groups --to ROOT/monday --at " + hosts.clientAddresses());
+            check(hosts, 1);
+            backup(0, "create --all-groups --to ROOT/tuesday --at " + hosts.clientAddresses());
+        }
+    }
+
+    @Test
     void shouldBackUpAfterEmptyHostsHaveLeft() {
         try (TestHosts hosts = start("old", 3, config -> config)) {
             hosts.create(IntStream.of(7), 2);
@@ -87,7 +168,7 @@ class HostToolsTest {
             backup(1, create + " --all-groups --without 1");
             backup(0, create + " --all-groups --without 1,2,3");
         }
-        assertThat(root.resolve("all/groups.txt")).hasContent("7\nend");
+        assertThat(root.resolve("all/groups.txt")).content().matches("7 [0-9a-f]{64}\nend\n");
     }
 
     @Test

@@ -54,7 +54,8 @@ public record GroupSummary(
     }
 
     /** Returns a group that starts from a backup. */
-    public static GroupSummary restored(final int id, final int[] members, final long index, final long term) {
+    public static GroupSummary restored(
+            final int id, final int[] members, final long origin, final long index, final long term) {
         return new GroupSummary(
                 id,
                 members,
@@ -62,6 +63,6 @@ public record GroupSummary(
                 index,
                 term,
                 index,
-                new Marks(term, 0, 0, 0, 0, OriginMark.restoredAt(index), Map.of()));
+                new Marks(term, 0, 0, 0, 0, OriginMark.restored(origin, index, term), Map.of()));
     }
 }

@@ -5,7 +5,7 @@ import java.util.HexFormat;
 /**
  * The identity of a log. An origin consists of a random number, and the index and term of the entry that contains the number. All logs of a
  * cluster have the same origin. If two origins differ, the cluster was created twice, for example after the data directories of a majority
- * were emptied.
+ * were emptied. A restored log has no such entry: its number is a digest of the backup, with the backup's index and term.
  *
  * @param number the random number, 0 for none
  * @param index index of the entry, 0 if there is no origin

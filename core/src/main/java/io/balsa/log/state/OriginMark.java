@@ -31,9 +31,9 @@ public record OriginMark(Origin origin, boolean isAwaited) {
     /** No origin. */
     public static final OriginMark NONE = new OriginMark(Origin.NONE, false);
 
-    /** Returns the mark of a log that was restored from a backup and starts after {@code index}. The earlier origin is no longer valid. */
-    public static OriginMark restoredAt(final long index) {
-        return new OriginMark(new Origin(Origin.NONE.number(), index, 0), false);
+    /** Returns the mark of a log that starts after the last entry of a backup. Its origin is committed from the start. */
+    public static OriginMark restored(final long number, final long index, final long term) {
+        return new OriginMark(new Origin(number, index, term), false);
     }
 
     /** Returns the path of the file in a data directory. */

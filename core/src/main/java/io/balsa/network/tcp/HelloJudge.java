@@ -1,6 +1,7 @@
 package io.balsa.network.tcp;
 
 import io.balsa.codec.ClientFrame;
+import io.balsa.codec.RestoreTag;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClientHelloDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
@@ -174,6 +175,11 @@ final class HelloJudge {
         if (link == null) {
             return "not a member: nodeId=" + from + " is not among the members that nodeId=" + self.nodeId()
                     + " knows; check node.id and the members list";
+        }
+        if (RestoreTag.differ(self.incarnation(), hello.incarnation())) {
+            return "hosts " + from + " and " + self.nodeId()
+                    + " were restored from different backups or with different options;"
+                    + " restore all hosts in the same way";
         }
         if (from < self.nodeId()) {
             return "wrong direction: the node with the higher id must connect, but nodeId=" + from

@@ -237,7 +237,7 @@ class LogOriginTest {
     @Test
     void shouldKeepTheFileWhenItCannotBeOpenedOnceAtTheStart() {
         try (DataDirectory directory = open()) {
-            directory.state().writeOrigin(OriginMark.restoredAt(50));
+            directory.state().writeOrigin(OriginMark.restored(0, 50, 0));
         }
         final OriginMark noted = OriginMark.read(disk, ROOT, identity());
         for (int read = 1; read < 40; read++) {
@@ -328,7 +328,7 @@ class LogOriginTest {
     void shouldCreateANewOriginAfterABackup() {
         try (DataDirectory directory = open();
                 SegmentedLog log = directory.openLog()) {
-            directory.state().writeOrigin(OriginMark.restoredAt(50));
+            directory.state().writeOrigin(OriginMark.restored(0, 50, 0));
             log.reset(50, 4);
 
             final LogOrigin origin = directory.openOrigin(log, () -> NUMBER);

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner; blocks on the disk.
  */
 final class ArchiveRestore {
-    private final Disk disk;
     private final PrintWriter err;
     private final ArchiveBackup archive;
 
@@ -31,7 +30,6 @@ final class ArchiveRestore {
      * @throws IllegalArgumentException when the id equals the old cluster's id, or the archive belongs to another state machine
      */
     ArchiveRestore(final Disk disk, final Path directory, final long clusterId, final PrintWriter err) {
-        this.disk = disk;
         this.err = err;
         archive = ArchiveBackup.of(disk, directory, new ReadingProgress(err, SystemNanoClock.INSTANCE));
         for (final ArchiveReport node : archive.nodes()) {
@@ -48,15 +46,13 @@ final class ArchiveRestore {
     /**
      * Builds a temporary backup from the archive, passes its path to the action, and then deletes the backup. If neither a time nor an
      * index is given, the backup has the newest state.
-     *
-     * @param place folder of the new cluster; the backup is written next to it
      */
     <T> T withBackup(
             final @Nullable Instant time,
             final @Nullable Long index,
-            final Path place,
+            final RestoreFolder place,
             final Function<Path, T> action) {
-        return TemporaryBackup.with(disk, place, ".restoring-backup", backup -> write(time, index, backup), action);
+        return place.withBackup(".restoring-backup", backup -> write(time, index, backup), action);
     }
 
     private void write(final @Nullable Instant time, final @Nullable Long index, final Path backup) {

@@ -75,9 +75,6 @@ public final class BackupProgram {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print a JSON object.")
     private boolean asJson;
 
-    /** See {@link EtcdBackup#newOrigin}. */
-    private long origin;
-
     private BackupProgram(final InputStream in, final PrintStream out) {
         this.in = in;
         this.out = out;
@@ -158,14 +155,16 @@ public final class BackupProgram {
             final HostAdmin hosts = HostAdmin.of(
                     ClientConfig.builder().members(nodes).clusterId(clusterId).build());
             final HostsBackup.Copy copy = (id, at, part) -> {
-                new ClusterBackup(disk, user, err, id).create(at, clusterId, part, timeout);
+                new ClusterBackup(disk, user, err, id, GroupSet::asPart).create(at, clusterId, part, timeout);
                 return BackupSplits.childIds(disk, part);
             };
             new HostsBackup(disk, () -> goneIds == null ? hosts.survey() : hosts.surveyWithout(goneIds), copy, err)
                     .create(file);
-            print("backup", file, GroupSet.verify(disk, file, progress()));
+            print("backup", file, GroupSet.verify(disk, file, err));
         } else {
-            print("backup", new ClusterBackup(disk, user, err, groupId).create(nodes, clusterId, file, timeout));
+            print(
+                    "backup",
+                    new ClusterBackup(disk, user, err, groupId, head -> head).create(nodes, clusterId, file, timeout));
         }
         return CommandLine.ExitCode.OK;
     }
@@ -248,7 +247,10 @@ public final class BackupProgram {
                     + " that it covers. A gap between these ranges counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
         if (GroupSet.isAt(source)) {
-            print("whole", absolute(source), GroupSet.verify(disk, absolute(source), progress()));
+            print(
+                    "whole",
+                    absolute(source),
+                    GroupSet.verify(disk, absolute(source), spec.commandLine().getErr()));
             return CommandLine.ExitCode.OK;
         }
         if (EtcdBackup.isOfEtcd(source)) {
@@ -316,8 +318,10 @@ public final class BackupProgram {
                 throw new IllegalArgumentException(
                         "groups are restored as they were saved; leave out --at, --at-index and --bump-revision");
             }
-            final GroupSet set =
-                    hosts.read(disk, GroupSet.isAt(source) ? absolute(source) : requireFile(source), progress());
+            final GroupSet set = hosts.read(
+                    disk,
+                    GroupSet.isAt(source) ? absolute(source) : requireFile(source),
+                    spec.commandLine().getErr());
             hosts.restore(disk, set, target, clusterId, size, spec.commandLine().getErr());
             print("restored", target, set);
             spec.commandLine()
@@ -330,7 +334,7 @@ public final class BackupProgram {
             if (index != null) {
                 requireIndex("--at-index", index);
             }
-            final Path place = ClusterRestore.requirePlace(disk, target, size);
+            final RestoreFolder place = ClusterRestore.requirePlace(disk, target, size);
             return new ArchiveRestore(
                             disk,
                             absolute(source),
@@ -340,38 +344,33 @@ public final class BackupProgram {
                             time,
                             index,
                             place,
-                            backup -> restore(backup, target, clusterId, size, bump, RevisionBump.WARNING));
+                            backup -> restore(backup, place, clusterId, size, bump, RevisionBump.WARNING));
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
             throw new IllegalArgumentException("a backup contains the state of only one point in time: file=" + file
                     + "; leave out --at and --at-index, or restore from an archive (setting archive.dir)");
         }
+        final RestoreFolder place = ClusterRestore.requirePlace(disk, target, size);
         if (!EtcdBackup.isOfEtcd(file)) {
-            return restore(file, target, clusterId, size, bump, RevisionBump.WARNING);
+            return restore(file, place, clusterId, size, bump, RevisionBump.WARNING);
         }
-        return TemporaryBackup.with(
-                disk,
-                ClusterRestore.requirePlace(disk, target, size),
+        return place.withBackup(
                 ".importing",
                 backup -> convert(file, backup, clusterId),
-                backup -> restore(backup, target, clusterId, size, bump, EtcdBackup.WARNING));
+                backup -> restore(backup, place, clusterId, size, bump, EtcdBackup.WARNING));
     }
 
     private void convert(final Path file, final Path backup, final long clusterId) {
         try (EtcdBackup etcd = new EtcdBackup(disk, file, clusterId, progress())) {
             spec.commandLine().getErr().println("importing: " + etcd.description());
             etcd.write(backup);
-            origin = etcd.newOrigin();
-            if (origin != 0) {
-                spec.commandLine().getErr().println(EtcdBackup.ONLY_ONCE);
-            }
         }
     }
 
     private int restore(
             final Path backup,
-            final Path target,
+            final RestoreFolder target,
             final long clusterId,
             final int size,
             final RevisionBump bump,
@@ -381,29 +380,26 @@ public final class BackupProgram {
             spec.commandLine().getErr().println(warning);
             return exitCode;
         }
-        final Path place = ClusterRestore.requirePlace(disk, target, size);
         final SnapshotFile file = ClusterRestore.verify(disk, backup, progress());
         NodeRestore.requireNewCluster(file, clusterId);
-        return TemporaryBackup.with(
-                disk,
-                place,
+        return target.withBackup(
                 ".restoring-bumped",
                 bumped -> bump.write(disk, file, bumped, progress()),
                 bumped -> createCluster(bumped, target, clusterId, size));
     }
 
-    private int createCluster(final Path backup, final Path target, final long clusterId, final int size) {
+    private int createCluster(final Path backup, final RestoreFolder target, final long clusterId, final int size) {
         final ClusterProcesses cluster =
-                ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, origin, progress());
+                ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
-            out.println(Json.line(Json.of(cluster, target).put("index", index)));
+            out.println(Json.line(Json.of(cluster, target.path()).put("index", index)));
             return CommandLine.ExitCode.OK;
         }
         cluster.nodes()
                 .forEach(node -> out.println("node " + node.member().nodeId() + "  data " + node.dataDirectory()));
         out.println("restored: cluster=" + clusterId + ", index=" + index
-                + "; start it with: scripts/cluster start --dir " + PathText.quoted(target));
+                + "; start it with: scripts/cluster start --dir " + PathText.quoted(target.path()));
         return CommandLine.ExitCode.OK;
     }
 

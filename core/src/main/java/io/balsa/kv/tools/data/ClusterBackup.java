@@ -17,6 +17,8 @@ import io.balsa.log.directory.DirectoryInspector;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +48,19 @@ final class ClusterBackup {
     private final UserOption user;
     private final PrintWriter err;
     private final @Nullable Integer groupId;
+    private final UnaryOperator<SnapshotHead> headOfCopy;
 
     /**
      * @param user the user who requests the snapshot
      * @param groupId the group on hosts with many groups, otherwise null
      */
-    ClusterBackup(final Disk disk, final UserOption user, final PrintWriter err, final @Nullable Integer groupId) {
+    ClusterBackup(
+            final Disk disk,
+            final UserOption user,
+            final PrintWriter err,
+            final @Nullable Integer groupId,
+            final UnaryOperator<SnapshotHead> headOfCopy) {
+        this.headOfCopy = headOfCopy;
         this.groupId = groupId;
         this.disk = disk;
         this.user = user;
@@ -81,11 +91,14 @@ final class ClusterBackup {
                 ? copyNewest(local, to)
                 : SnapshotCopy.copy(
                         disk,
-                        new RemoteFile(
-                                promise.address(),
-                                probe(promise.address(), clusterId, credentials),
-                                status.snapshotIndex()),
+                        SnapshotReader.of(
+                                disk,
+                                new RemoteFile(
+                                        promise.address(),
+                                        probe(promise.address(), clusterId, credentials),
+                                        status.snapshotIndex())),
                         to,
+                        headOfCopy,
                         progress());
         if (copy.head().index() < promise.index()) {
             throw new ClusterException("the newest snapshot in the node's directory is older than the snapshot"
@@ -229,7 +242,7 @@ final class ClusterBackup {
                 throw new ClusterException("no snapshot in the node's directory: dir=" + directory);
             }
             try {
-                return SnapshotCopy.copy(disk, newest, to, progress());
+                return SnapshotCopy.copy(disk, SnapshotReader.open(disk, newest), to, headOfCopy, progress());
             } catch (final StorageException e) {
                 if (disk.exists(newest)) {
                     throw e;

@@ -13,7 +13,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -27,10 +26,6 @@ final class EtcdBackup implements AutoCloseable {
     static final String WARNING =
             "note: if etcd has accepted writes after this file was saved, restore it with --bump-revision "
                     + RevisionBump.ADVISED;
-
-    static final String ONLY_ONCE =
-            "note: the users get new secrets, so copy the directories of this import to all machines;"
-                    + " nodes from different imports reject each other";
 
     /** Identifies a database of etcd. It follows the header of the first page. */
     private static final int MAGIC = 0xED0C_DAED;
@@ -76,14 +71,6 @@ final class EtcdBackup implements AutoCloseable {
             throw new ClusterException(
                     "the data of etcd cannot be imported: file=" + file + ", reason=" + e.getMessage(), e);
         }
-    }
-
-    /**
-     * Returns the origin for the new log, or 0 if any will do. With users, each import has its own secrets. Nodes from two imports would
-     * disagree on which commands are allowed, so they must not form a cluster.
-     */
-    long newOrigin() {
-        return store.callers().version() == 0 ? 0 : new SecureRandom().nextLong() | 1;
     }
 
     /** Writes a backup in Balsa's format. */

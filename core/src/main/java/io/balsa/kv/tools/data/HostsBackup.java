@@ -38,7 +38,7 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
     }
 
     void create(final Path to) {
-        Folders.createWhole(disk, to, folder -> GroupSet.writeList(disk, folder, copyAll(folder)));
+        Folders.createWhole(disk, to, folder -> GroupSet.writeManifest(disk, folder, copyAll(folder), err));
     }
 
     private Set<Integer> copyAll(final Path folder) throws IOException {

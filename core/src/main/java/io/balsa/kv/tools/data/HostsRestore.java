@@ -1,8 +1,8 @@
 package io.balsa.kv.tools.data;
 
+import io.balsa.codec.RestoreTag;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
-import io.balsa.disk.Folders;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.format.LogConfig;
@@ -10,6 +10,7 @@ import io.balsa.log.shared.GroupSummary;
 import io.balsa.log.shared.LogBuilder;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
+import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -56,19 +58,22 @@ final class HostsRestore {
     }
 
     /** Returns the verified groups to restore. */
-    GroupSet read(final Disk disk, final Path source, final LongConsumer progress) {
+    GroupSet read(final Disk disk, final Path source, final PrintWriter err) {
         if (groupId == null && GroupSet.isAt(source)) {
-            return GroupSet.verify(disk, source, progress);
+            return GroupSet.verify(disk, source, err);
         }
         if (groupId == null || groupId < 0) {
             throw new IllegalArgumentException(
                     "the group needs an id: source=" + source + "; add --group with 0 or more");
         }
-        final Path file = GroupSet.isAt(source) ? GroupSet.fileOf(source, groupId) : source;
-        return new GroupSet(new TreeMap<>(Map.of(groupId, ClusterRestore.verify(disk, file, progress))));
+        if (GroupSet.isAt(source)) {
+            return GroupSet.verifyOne(disk, source, groupId, err);
+        }
+        return new GroupSet(new TreeMap<>(Map.of(
+                groupId, ClusterRestore.verify(disk, source, new ReadingProgress(err, SystemNanoClock.INSTANCE)))));
     }
 
-    /** Creates {@code host-1}, {@code host-2} and so on in a new folder. */
+    /** Creates {@code host-1}, {@code host-2} and so on in a new or empty folder. */
     void restore(
             final Disk disk,
             final GroupSet set,
@@ -80,9 +85,15 @@ final class HostsRestore {
         require("--nodes", hostCount, MOST_HOSTS);
         require("--replicas", voters, Math.min(hostCount, Membership.MAX_MEMBERS));
         NodeSetting.HOST_LOOPS.check(loopCount);
+        set.files().values().forEach(file -> NodeRestore.requireNewCluster(file, clusterId));
+        final RestoreFolder target = new RestoreFolder(disk, to);
+        final LongConsumer progress = new ReadingProgress(err, SystemNanoClock.INSTANCE);
+        final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters);
+        set.files().forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
+        final long digest = all.toOrigin();
         final SortedMap<Integer, GroupSummary> groups = new TreeMap<>();
         set.files().forEach((id, file) -> {
-            NodeRestore.requireNewCluster(file, clusterId);
+            final long origin = new BackupDigest().add(digest, id).toOrigin();
             final int first = groups.size() * voters;
             final int[] members = IntStream.range(first, first + voters)
                     .map(seat -> seat % hostCount + 1)
@@ -91,12 +102,17 @@ final class HostsRestore {
             groups.put(
                     id,
                     GroupSummary.restored(
-                            id, members, file.head().index(), file.head().term()));
+                            id,
+                            members,
+                            origin,
+                            file.head().index(),
+                            file.head().term()));
         });
-        Folders.createWhole(disk, to, folder -> {
+        target.fill(folder -> {
             final List<HostLayout> hosts = new ArrayList<>();
             for (int hostId = 1; hostId <= hostCount; hostId++) {
-                final StorageIdentity identity = new StorageIdentity(clusterId, hostId, new SecureRandom().nextLong());
+                final StorageIdentity identity = new StorageIdentity(
+                        clusterId, hostId, RestoreTag.incarnation(digest, hostId, new SecureRandom().nextLong()));
                 hosts.add(new HostLayout(disk, folder.resolve("host-" + hostId), identity, false, loopCount));
                 writeLogs(hosts.get(hostId - 1), groups.values());
             }

@@ -9,6 +9,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.disk.StorageException;
+import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.CommandLines;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.HostLayout;
@@ -16,6 +17,7 @@ import io.balsa.log.directory.LogRepair;
 import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.shared.LogRewrites;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,8 +253,18 @@ public final class LogProgram {
         return CommandLine.ExitCode.OK;
     }
 
+    private static boolean isMountPoint(final Path folder) {
+        try {
+            final Path parent = folder.getParent();
+            return parent == null || !Files.getFileStore(folder).equals(Files.getFileStore(parent));
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "the file system of the folder cannot be determined: folder=" + folder + ", cause=" + e, e);
+        }
+    }
+
     private static void requireMovable(final Path folder) {
-        if (Files.isSymbolicLink(folder) || (Files.exists(folder) && ClusterRestore.isMountPoint(folder))) {
+        if (Files.isSymbolicLink(folder) || (Files.exists(folder) && isMountPoint(folder))) {
             throw new StorageException("a link or mount point cannot be moved: path=" + folder
                     + "; replace it with a folder that has its content");
         }

@@ -120,6 +120,7 @@ public final class PeerOrigins implements OriginHandler {
                             + " node="
                             + nodeId
                             + ", origin=" + own.get() + ", peer=" + peerId + ", its origin=" + Origin.text(number)
+                            + ". Restores from different files, or with different options, also count as different starts"
                             + ". To keep the data of a majority, first stop all nodes whose origin differs from that of"
                             + " the majority, and then empty their data directories."
                             + " To keep the data of a minority, do not empty any"

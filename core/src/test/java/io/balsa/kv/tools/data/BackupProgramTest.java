@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.balsa.backup.CommandReplay;
+import io.balsa.backup.ReplayedState;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.Disk;
@@ -15,7 +17,9 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvEntry;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
+import io.balsa.log.directory.DirectoryInspector;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
@@ -33,7 +37,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -125,6 +132,57 @@ class BackupProgramTest {
                             StatusProbe.ask(old.members().get(0).clientAddress(), NEW_CLUSTER, Duration.ofSeconds(10)))
                     .hasMessageContaining("client of another cluster");
         }
+    }
+
+    @Thorough
+    @Test
+    void shouldFormAClusterOnlyOfNodesFromTheSameBackup() throws IOException {
+        Files.createDirectory(target());
+        for (int id = 1; id <= 3; id++) {
+            final Path restored = restoreLease(id < 3 ? 5 : 6, "");
+            Files.move(restored.resolve("node-" + id), target().resolve("node-" + id));
+        }
+
+        try (InProcessNodes nodes = new InProcessNodes(target(), NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            client.put("key", "value");
+            Spin.until(() -> !network.linesWith("different starts of the cluster: node=3")
+                    .isEmpty());
+            assertThat(nodes.node(3).status().leaderId()).isZero();
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldDeriveTheOriginFromTheOptions() throws IOException {
+        final List<Long> origins = new ArrayList<>();
+        for (final String options :
+                List.of("1 --bump-revision 9", "1 --bump-revision 9", "1 --bump-revision 8", "1", "2")) {
+            final Path data = InProcessNodes.dataDirectory(restoreLease(5, "--nodes " + options), 1);
+            origins.add(DirectoryInspector.originOf(new FileDisk(), data).number());
+        }
+
+        assertThat(origins.subList(1, 5)).doesNotHaveDuplicates().startsWith(origins.get(0));
+    }
+
+    /** Restores a store with one lease into an empty folder. All such stores have the same index and term. */
+    private Path restoreLease(final long leaseId, final String options) throws IOException {
+        Files.deleteIfExists(backup());
+        try (ReplayedState state = CommandReplay.of(
+                new FileDisk(),
+                new KvStateMachine(),
+                OLD_CLUSTER,
+                commands -> commands.accept(KvLeaseLayout.grant(leaseId, 600_000)),
+                bytes -> {})) {
+            state.write(backup());
+        }
+        final Path to = Files.createTempDirectory(folder, "restored");
+        final FileTime parentChanged = Files.getLastModifiedTime(folder);
+        printed("restore " + backup() + " --to " + to + " --cluster-id " + NEW_CLUSTER + " " + options);
+        assertThat(Files.getLastModifiedTime(folder))
+                .as("the parent may be read-only")
+                .isEqualTo(parentChanged);
+        return to;
     }
 
     @Test
@@ -310,7 +368,7 @@ class BackupProgramTest {
     }
 
     private void restore(final Disk disk, final Path place) {
-        ClusterRestore.restore(disk, backup(), place, NEW_CLUSTER, 2, 20_000, 0, bytes -> {});
+        ClusterRestore.restore(disk, backup(), new RestoreFolder(disk, place), NEW_CLUSTER, 2, 20_000, bytes -> {});
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.balsa.kv.tools.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.HostStatus;
@@ -11,6 +12,7 @@ import io.balsa.kv.tools.ClusterException;
 import io.balsa.testing.Thorough;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostsBackupTest {
+    private static final String SHA_OF_NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+
     @TempDir
     Path root;
 
@@ -40,7 +44,9 @@ class HostsBackupTest {
         create(() -> survey(copied.isEmpty() ? 2 : 5, 0));
 
         assertThat(copied).hasSize(5).endsWith(2, 3, 0);
-        assertThat(root.resolve("all/groups.txt")).hasContent("0\n1\n2\n3\nend");
+        assertThat(root.resolve("all/groups.txt"))
+                .content()
+                .isEqualTo("0 #\n1 #\n2 #\n3 #\nend\n".replace("#", SHA_OF_NOTHING));
     }
 
     @Test
@@ -79,6 +85,7 @@ class HostsBackupTest {
         if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
             throw new ClusterException("no answer");
         }
+        assertThatCode(() -> Files.createFile(file)).doesNotThrowAnyException();
         copied.add(groupId);
         return children.apply(groupId);
     }
