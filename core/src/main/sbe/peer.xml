@@ -91,6 +91,7 @@
                  description="Sent if the node had no other message to send for some time; a connection without messages counts as dead"/>
 
     <!-- Lost entries: a node learns from the others that its data directory was emptied or replaced by an old copy -->
+    <!-- From version 8 on, the block may have 16 more bytes: two int64 with the sender's StateGuard.ownKey, the high one first -->
     <sbe:message name="IndexReport" id="5" blockLength="24"
                  description="First message in each direction, repeated from time to time: how much of the log each node has had">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>

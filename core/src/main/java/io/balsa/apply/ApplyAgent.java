@@ -533,6 +533,7 @@ public final class ApplyAgent implements Agent {
         try {
             if (WitnessMachine.needsState(stateMachine, head)) {
                 version.restore(head.commandVersion());
+                rights.onVersion(version.inForce());
                 sessionCalls.onRestored();
                 snapshot.skipFileList();
                 splits.restore(SessionImage.load(snapshot, sessions, events, clock));
@@ -809,6 +810,7 @@ public final class ApplyAgent implements Agent {
                 case EntryType.VERSION -> {
                     final int previousVersion = version.inForce();
                     version.onEntry(cursor);
+                    rights.onVersion(previousVersion);
                     sessionCalls.onVersion(previousVersion, sessions);
                 }
                 case EntryType.TIME -> {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ public final class RightsGuard {
     private long doubtedUntilIndex;
     /** Whether the log was whole at the last commit. */
     private boolean wasWhole = true;
+
+    private @Nullable ExpandableArrayBuffer concealed;
 
     RightsGuard(
             final StateMachine stateMachine,
@@ -88,6 +91,30 @@ public final class RightsGuard {
         }
         final String user = Objects.requireNonNullElse(sessions.ownerOf(sessionId), "");
         return machine.screen(user, version.inForce(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+    }
+
+    /**
+     * Returns a copy of the payload of a command's entry without its secrets, or null if it has none; see {@link StateGuard#conceal}. The
+     * copy starts at offset 0, and is valid until the next call. The entry must be applied with the version that is active now.
+     */
+    public @Nullable DirectBuffer conceal(final DirectBuffer buffer, final int offset, final int length) {
+        if (machine == null
+                || version.inForce() < machine.concealsSince()
+                || !machine.hasSecrets(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH)) {
+            return null;
+        }
+        if (concealed == null) {
+            concealed = new ExpandableArrayBuffer();
+        }
+        concealed.putBytes(0, buffer, offset, length);
+        machine.conceal(concealed, HEAD_LENGTH, length - HEAD_LENGTH);
+        return concealed;
+    }
+
+    void onVersion(final int previous) {
+        if (machine != null) {
+            machine.onVersion(previous, version.inForce());
+        }
     }
 
     /** Returns whether the applied entries are known to contain no copy of a command. */

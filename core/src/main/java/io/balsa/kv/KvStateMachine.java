@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import io.balsa.codec.BufferAccess;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.machine.GatewayKeys;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.machine.KvGuard;
 import io.balsa.kv.machine.KvKeys;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
     private final StoreRoom room;
+    private final GatewayKeys keys = new GatewayKeys();
     private @Nullable Timers timers;
     private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
@@ -70,7 +72,7 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private KvParts newParts() {
-        final KvParts created = new KvParts(request, timers);
+        final KvParts created = new KvParts(request, timers, keys);
         created.store.delayRelease(() -> watchLagBytes);
         return created;
     }
@@ -173,6 +175,7 @@ public final class KvStateMachine implements TimedStateMachine {
                     KvRequestLayout.DISARM_ALARM,
                     KvRequestLayout.REFUSED,
                     KvRequestLayout.SET_STRICT,
+                    KvRequestLayout.REPLACE_KEY,
                     KvRequestLayout.LOGIN -> true;
             case KvRequestLayout.TRANSACTION ->
                 (!has(KvItemLayout.PUT, command) || hasRoom(pendingBytes + length))
@@ -241,7 +244,7 @@ public final class KvStateMachine implements TimedStateMachine {
     /** @hidden */
     @Override
     public StateGuard stateGuard() {
-        return new KvGuard(this);
+        return new KvGuard(this, keys, () -> publishedCallers = parts.access.callers());
     }
 
     /**
@@ -376,10 +379,11 @@ public final class KvStateMachine implements TimedStateMachine {
     /** {@inheritDoc} Frees the old contents first, so that the old and the new contents are never in memory at the same time. */
     @Override
     public void loadSnapshot(final SnapshotSource source) {
+        final boolean isConcealing = parts.access.callers().isConcealing();
         parts.store.close();
         parts = newParts();
         StoreLoader.load(source, parts.store, KvRequestLayout.MAX_KEY_LENGTH, KvRequestLayout.MAX_VALUE_LENGTH);
-        parts.access.reload();
+        parts.access.reload(isConcealing);
         parts.alarms.reload();
         publish();
     }

@@ -155,8 +155,7 @@ public final class KvUsers {
     }
 
     /**
-     * Enables the rights. From now on, each request must come from a known user. Each call also replaces the secret with which gateways
-     * act for the users of client certificates.
+     * Enables the rights. From now on, each request must come from a known user.
      *
      * @throws KvException if no user has the role {@link KvRights#ROOT} and a password
      */
@@ -177,7 +176,7 @@ public final class KvUsers {
         replace(old -> checked(old, change.apply(old), trySetSecret(false) && hasCertificates));
     }
 
-    /** Returns false while some nodes run a release without gateway tokens. */
+    /** Only command version 6 needs the secret. Returns false while some nodes run a release without gateway tokens. */
     private boolean trySetSecret(final boolean replaces) {
         try {
             KvResponses.checked(commands.apply(

@@ -1,18 +1,21 @@
 package io.balsa.statemachine;
 
+import java.util.UUID;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the node about the rights in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives two more
+ * Tells the node about the rights in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives three more
  * guarantees:
  *
  * <ul>
  *   <li>It never answers with rights older than those that it has already enforced, not even after a restart.
  *   <li>It keeps the commands of unknown clients out of the log.
+ *   <li>From the command version {@link #concealsSince} on, each command passes {@link #conceal} before it enters the log.
  * </ul>
  *
- * <p>Threading: the apply thread. No method may change the state. Ownership: buffers are borrowed until the method returns.
+ * <p>Threading: the apply thread. Only {@link #onVersion} may change the state. Ownership: buffers are borrowed until the method returns.
  */
 public interface StateGuard {
     /** Maximum length of {@link Denial#substitute} in bytes. */
@@ -43,4 +46,22 @@ public interface StateGuard {
      */
     @Nullable
     Denial screen(String user, int version, DirectBuffer command, int offset, int length);
+
+    /** Returns the first command version that keeps secrets out of the log. Any thread may call this. */
+    int concealsSince();
+
+    /** Called when an entry activates a command version. Before a snapshot is loaded, it is called with two equal versions. */
+    void onVersion(int previous, int active);
+
+    /** Returns whether {@link #conceal} may change a command. The bytes may be invalid. */
+    boolean hasSecrets(DirectBuffer command, int offset, int length);
+
+    /** Replaces the secrets in a command by bytes that give no access if a client sends them. Only the leader calls this. */
+    void conceal(MutableDirectBuffer command, int offset, int length);
+
+    /** Returns the secret by which the peers recognize requests of this node. The node sends it only to them, and never stores it. */
+    UUID ownKey();
+
+    /** Receives the {@link #ownKey} of a peer. The consensus duty cycle calls both methods, also while the apply thread runs. */
+    void onPeerKey(int peerId, UUID key);
 }

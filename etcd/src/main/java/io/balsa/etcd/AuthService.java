@@ -277,7 +277,8 @@ final class AuthService {
             throw EtcdError.AUTH_FAILED.exception();
         }
         final byte[] token = KvLogins.tokenForKey(
-                command -> access.command(command).join(),
+                command -> access.command(KvCallers.of(store.get()).vouched(request.name(), command))
+                        .join(),
                 query -> access.query(query, ReadMode.LINEARIZABLE).join(),
                 request.name(),
                 (salt, iterations) ->

@@ -9,7 +9,9 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class ClientAccess implements StoreAccess {
     private final StoreAccess store;
     private final KvStateMachine state;
     private final LongSupplier clockMs;
+    private final RetiredTokens retired;
     /** The times of recent requests to extend tokens. It holds only tokens that the store knows. */
     private final Map<ByteBuffer, Long> extensions = new ConcurrentHashMap<>();
 
@@ -32,6 +35,7 @@ final class ClientAccess implements StoreAccess {
         this.store = store;
         this.state = state;
         this.clockMs = clockMs;
+        retired = new RetiredTokens(state);
     }
 
     /**
@@ -57,10 +61,54 @@ final class ClientAccess implements StoreAccess {
 
     @Override
     public StoreAccess as(final @Nullable String token) {
-        if (token != null) {
-            keepAlive(Tokens.parse(token));
+        if (token == null) {
+            return this;
         }
-        return StoreAccess.super.as(token);
+        final byte[] bytes = Tokens.parse(token);
+        keepAlive(bytes);
+        if (KvLogins.isOfGateway(bytes)) {
+            retired.onValid(bytes);
+        }
+        return new StoreAccess() {
+            @Override
+            public CompletableFuture<byte[]> command(final byte[] command) {
+                return send(bytes, user -> user.command(command));
+            }
+
+            @Override
+            public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+                return send(bytes, user -> user.query(query, mode));
+            }
+
+            @Override
+            public byte[] tokenFor(final byte[] token) {
+                return retired.current(token);
+            }
+        };
+    }
+
+    private CompletableFuture<byte[]> send(
+            final byte[] token, final Function<StoreAccess, CompletableFuture<byte[]>> request) {
+        final Supplier<CompletableFuture<byte[]>> attempt =
+                () -> request.apply(StoreAccess.wrapping(this, tokenFor(token)));
+        return attempt.get().thenCompose(response -> {
+            if (!StoreAccess.isInvalidToken(response)) {
+                retired.onValid(token);
+            } else if (KvLogins.isOfGateway(token) || retired.hasSuccessor(token)) {
+                // The token may have just been retired, or a new leader did not know its user yet.
+                return catchUp().thenCompose(done -> attempt.get());
+            }
+            return CompletableFuture.completedFuture(response);
+        });
+    }
+
+    @Override
+    public byte[] tokenFor(final byte[] token) {
+        return retired.current(token);
+    }
+
+    RetiredTokens retired() {
+        return retired;
     }
 
     /**
@@ -81,6 +129,7 @@ final class ClientAccess implements StoreAccess {
 
     /** Called once a second. */
     void tick() {
+        retired.tick();
         final long nowMs = clockMs.getAsLong();
         extensions.values().removeIf(sentMs -> Math.abs(nowMs - sentMs) >= EXTENSION_INTERVAL_MS);
     }

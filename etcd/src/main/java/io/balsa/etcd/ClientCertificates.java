@@ -28,6 +28,9 @@ final class ClientCertificates {
     private static final System.Logger LOGGER = System.getLogger("io.balsa.tls");
     private static final AttributeKey<Supplier<byte @Nullable []>> TOKEN =
             AttributeKey.valueOf(ClientCertificates.class, "token");
+    /** Set for a connection that is too new for retired tokens. */
+    private static final AttributeKey<RetiredTokens> RETIRED =
+            AttributeKey.valueOf(ClientCertificates.class, "retired");
 
     /** Anyone who reaches the port can fail a handshake, so the log gets a limited number of lines. */
     private static final int LINES_PER_PERIOD = 20;
@@ -44,16 +47,23 @@ final class ClientCertificates {
         this.store = store;
     }
 
-    /** Returns the step that encrypts a new connection. It does nothing if {@code tls} is null. */
-    static Consumer<Channel> securing(final @Nullable ServerTls tls, final KvStateMachine store) {
-        return tls == null ? channel -> {} : new ClientCertificates(tls, store)::secure;
+    /** Returns the step that prepares a new connection. It encrypts the connection unless {@code tls} is null. */
+    static Consumer<Channel> securing(
+            final @Nullable ServerTls tls, final KvStateMachine store, final RetiredTokens retired) {
+        final Consumer<Channel> dating =
+                channel -> channel.attr(RETIRED).set(KvCallers.of(store).hasOldTokens() ? null : retired);
+        return tls == null ? dating : dating.andThen(new ClientCertificates(tls, store)::secure);
     }
 
     /** Returns the token that the client has sent, or else the token for the user of its certificate. Returns null if there is neither. */
     static @Nullable String token(final Channel channel, final @Nullable CharSequence sent) {
         if (sent != null) {
+            final byte[] bytes = Tokens.parse(sent.toString());
+            final RetiredTokens retired = channel.attr(RETIRED).get();
             // An empty text is the token of no user.
-            return KvLogins.isOfGateway(Tokens.parse(sent.toString())) ? "" : sent.toString();
+            return KvLogins.isOfGateway(bytes) || (retired != null && retired.hasSuccessor(bytes))
+                    ? ""
+                    : sent.toString();
         }
         final byte[] token = channel.hasAttr(TOKEN) ? channel.attr(TOKEN).get().get() : null;
         return token == null ? null : HexFormat.of().formatHex(token);

@@ -183,7 +183,7 @@ final class ClientWatches implements AutoCloseable {
         }
 
         boolean isAllowed() {
-            return KvCallers.of(state).mayRead(tokenBytes, range);
+            return KvCallers.of(state).mayRead(tokenBytes == null ? null : access.tokenFor(tokenBytes), range);
         }
 
         @Override

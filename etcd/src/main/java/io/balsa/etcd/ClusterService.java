@@ -266,7 +266,7 @@ final class ClusterService {
     private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
         return changes.submit(() -> {
             try {
-                final byte[] credentials = token == null ? new byte[0] : Tokens.parse(token);
+                final byte[] credentials = token == null ? new byte[0] : access.tokenFor(Tokens.parse(token));
                 final ClientConfig config = ClientConfig.builder()
                         .node(node)
                         .credentials(credentials)

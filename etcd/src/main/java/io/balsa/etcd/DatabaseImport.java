@@ -182,7 +182,6 @@ public final class DatabaseImport implements EtcdFormats {
     private static void setRights(final KvRights rights, final Consumer<byte[]> commands) {
         if (rights.isEnabled()) {
             commands.accept(KvLogins.request(KvRequestLayout.SET_STRICT, 1, new byte[0]));
-            commands.accept(KvLogins.request(KvRequestLayout.SET_SECRET, KvLogins.newToken()));
         }
         if (!rights.equals(KvRights.NONE)) {
             commands.accept(KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, KvRightsCodec.encode(rights)));

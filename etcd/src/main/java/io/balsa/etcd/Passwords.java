@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Lets passwords move between etcd and the store. etcd keeps a bcrypt hash of each password. The store keeps the text of that hash after the
  * salt of a {@link KvPassword}, where earlier releases ignore and preserve it.
  *
- * <p>Only the hash of an imported password is known, and each file of etcd contains it. So the key of such a password also depends on random
- * bytes, the <em>pepper</em>, which follow the hash. A client that logs in does not get the pepper, so only a gateway can derive the key.
+ * <p>Only the hash of an imported password is known, and each file of etcd contains it. So the store accepts the key of such a password
+ * only from a gateway. The key also depends on the <em>pepper</em>, which follows the hash. It is zero, unless an earlier release made the import.
  *
  * <p>Threading: any thread that may block.
  */
@@ -42,7 +42,7 @@ final class Passwords {
         }
         try {
             final BCrypt.HashData parts = VERSION.parser.parse(hash);
-            final byte[] pepper = KvLogins.newToken();
+            final byte[] pepper = new byte[PEPPER_LENGTH];
             return new KvPassword(
                     joined(parts.rawSalt, hash, pepper), -parts.cost, KvPasswordKeys.hash(key(parts, pepper)));
         } catch (final IllegalBCryptFormatException | RuntimeException e) {

@@ -151,7 +151,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             final String token = call.token();
             final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
-                if (!KvCallers.of(state).isRoot(token == null ? null : Tokens.parse(token))) {
+                if (!KvCallers.of(state).isRoot(token == null ? null : user.tokenFor(Tokens.parse(token)))) {
                     end.completeExceptionally(EtcdError.PERMISSION_DENIED.exception());
                     return;
                 }

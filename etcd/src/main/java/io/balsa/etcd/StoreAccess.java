@@ -40,7 +40,12 @@ interface StoreAccess {
         return token == null ? this : wrapping(this, Tokens.parse(token));
     }
 
-    private static StoreAccess wrapping(final StoreAccess outer, final byte[] token) {
+    /** Returns the token that the store expects in place of a client's token, see {@link RetiredTokens}. */
+    default byte[] tokenFor(final byte[] token) {
+        return token;
+    }
+
+    static StoreAccess wrapping(final StoreAccess outer, final byte[] token) {
         return new StoreAccess() {
             @Override
             public CompletableFuture<byte[]> command(final byte[] command) {
@@ -60,7 +65,7 @@ interface StoreAccess {
         };
     }
 
-    private static boolean isInvalidToken(final byte[] response) {
+    static boolean isInvalidToken(final byte[] response) {
         return KvResponseLayout.status(new UnsafeBuffer(response), 0) == KvStatus.INVALID_TOKEN.code();
     }
 }

@@ -121,6 +121,7 @@ final class AccessTable {
             command(Level.ROOT, request(KvRequestLayout.CHANGE_RIGHTS, "", "", 0)),
             command(Level.ROOT, request(SET_STRICT, "", "", 1)),
             command(Level.ROOT, request(KvRequestLayout.SET_SECRET, "", "x".repeat(16), 1)),
+            command(Level.USER, request(KvRequestLayout.REPLACE_KEY, "", "x".repeat(48), 0)),
             command(Level.ROOT, KvAlarmLayout.raise(1)),
             command(Level.ROOT, KvAlarmLayout.disarm(1)),
             command(Level.ANYONE, request(KvRequestLayout.LOGIN, "", "x".repeat(49), 0)),

@@ -182,7 +182,7 @@ final class DatabaseImportTest {
     }
 
     @Test
-    void shouldGiveEachImportItsOwnSecretAndOrigin() throws Exception {
+    void shouldGiveAnImportAnOriginButNoSecret() throws Exception {
         final Path file = exportWithRoot(null);
         final Path to = folder.resolve("twice");
 
@@ -204,8 +204,8 @@ final class DatabaseImportTest {
         final byte[] hash = BCrypt.withDefaults().hash(4, "pw".toCharArray());
 
         assertThat(Passwords.imported(hash).verifier())
-                .as("a key that only the hash determines")
-                .isNotEqualTo(Passwords.imported(hash).verifier());
+                .as("each import of a file gives the same state")
+                .isEqualTo(Passwords.imported(hash).verifier());
         assertThat(Passwords.exported(Passwords.imported(hash))).isEqualTo(hash);
         try (GatewayNode node = start(exportWithRoot(Passwords.imported(hash)))) {
             assertThat(login(node, "root", "pw")).contains("token");

@@ -68,14 +68,12 @@ final class GatewayNode implements AutoCloseable {
         return nodes;
     }
 
-    /** Returns a launcher for nodes that activate no newer command version. */
-    static BiFunction<NodeConfig, KvStateMachine, RaftNode> upTo(final int commandVersion) {
-        return (config, store) -> RaftNode.launch(
-                NodeConfig.builder()
-                        .properties(config.toProperties())
-                        .set(NodeSetting.MAX_COMMAND_VERSION, commandVersion)
-                        .build(),
-                store);
+    /** Returns the settings of a node that activates no newer command version. */
+    static NodeConfig upTo(final int commandVersion, final NodeConfig config) {
+        return NodeConfig.builder()
+                .properties(config.toProperties())
+                .set(NodeSetting.MAX_COMMAND_VERSION, commandVersion)
+                .build();
     }
 
     static GatewayNode start(final Path folder) {
@@ -89,11 +87,15 @@ final class GatewayNode implements AutoCloseable {
 
     /** Starts this closed node again, with other settings of the gateway and the node settings that follow from them. */
     GatewayNode restart(final Properties settings) {
+        return restart(settings, RaftNode::launch);
+    }
+
+    GatewayNode restart(final Properties settings, final BiFunction<NodeConfig, KvStateMachine, RaftNode> launcher) {
         final NodeConfig config = NodeConfig.builder()
                 .properties(node.config().toProperties())
                 .properties(new EtcdGateway().nodeDefaults(settings))
                 .build();
-        return new GatewayNode(config, settings, RaftNode::launch);
+        return new GatewayNode(config, settings, launcher);
     }
 
     /** Returns the port for clients of etcd. */

@@ -7,6 +7,7 @@ import io.balsa.kv.KvException;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
+import io.balsa.kv.protocol.KvRequestLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -36,8 +37,9 @@ final class GatewayTokensTest {
     }
 
     @Test
-    void shouldEndATokenWithItsSecretOrItsPassword() throws Exception {
-        try (GuardedCluster cluster = new GuardedCluster(folder, 1, Duration.ZERO)) {
+    void shouldEndATokenWithItsSecretOrItsPasswordWhileTheSecretIsStored() throws Exception {
+        try (GuardedCluster cluster =
+                new GuardedCluster(folder, 1, Duration.ZERO, KvRequestLayout.CONCEALED_SINCE - 1)) {
             final KvUsers root = cluster.users(cluster.login("root"));
             final Supplier<byte[]> tokens = () -> {
                 // The node publishes its callers before it answers a query.

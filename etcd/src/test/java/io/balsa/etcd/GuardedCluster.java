@@ -15,6 +15,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.node.ShiftedClock;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -40,8 +41,17 @@ final class GuardedCluster implements AutoCloseable {
 
     /** @param age how far the clock of the nodes is behind at first */
     GuardedCluster(final Path folder, final int size, final Duration age) throws GeneralSecurityException {
+        this(folder, size, age, KvRequestLayout.COMMAND_VERSION);
+    }
+
+    GuardedCluster(final Path folder, final int size, final Duration age, final int commandVersion)
+            throws GeneralSecurityException {
         clock.shift(-age.toMillis());
-        nodes = GatewayNode.cluster(folder, size, new Properties(), clock::launch);
+        nodes = GatewayNode.cluster(
+                folder,
+                size,
+                new Properties(),
+                (config, store) -> clock.launch(GatewayNode.upTo(commandVersion, config), store));
         client = BalsaClient.open(ClientConfig.of(nodes.get(0).node()));
         await(() -> KvState.decode(client.query(KvState.toQuery())).limits().keepSomething());
         putSecret(new byte[KvLogins.TOKEN_LENGTH]);

@@ -8,6 +8,7 @@ import io.balsa.client.FreePorts;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.server.ServerProgram;
+import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -96,8 +97,9 @@ final class ProbesTest {
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldFailWhileTheCommandsOfTheGatewayAreNotActive() {
-        try (GatewayNode node =
-                GatewayNode.cluster(folder, 1, settings, GatewayNode.upTo(0)).get(0)) {
+        try (GatewayNode node = GatewayNode.cluster(
+                        folder, 1, settings, (config, store) -> RaftNode.launch(GatewayNode.upTo(0, config), store))
+                .get(0)) {
             await(() -> node.get("/readyz").matches("(?s)503.*writes failed.*max.command.version.*"));
 
             assertThat(node.get("/health")).startsWith("503").contains("max.command.version");

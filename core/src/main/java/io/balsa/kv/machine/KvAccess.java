@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class KvAccess {
     /** Key in the store's system map. It exists while the strict policy is on. */
     private static final UnsafeBuffer STRICT = new UnsafeBuffer("strict".getBytes(UTF_8));
 
-    /** Key in the store's system map for the secret of the gateway tokens, see {@link KvLogins}. */
+    /** Key in the store's system map for the secret of the gateway tokens. It exists only until secrets are concealed. */
     private static final UnsafeBuffer SECRET = new UnsafeBuffer("secret".getBytes(UTF_8));
     /**
      * Id of the timer that removes expired tokens. Without it, the clock of an idle cluster would stand still, and reads could use a token
@@ -54,33 +55,68 @@ public final class KvAccess {
     private final KvRequest request;
     private final KvReads reads;
     private final KvTokens tokens;
+    private final KvLoginKeys loginKeys;
+    private final GatewayKeys keys;
     private final KvPermits permits;
     private final @Nullable Timers timers;
     private KvCallers callers;
     private boolean isStrict;
+    private boolean isConcealing;
+    /** Whether the current request has a gateway token. */
+    private boolean hasGatewayToken;
     /** The user of the current request; empty if the request needs no user. */
     private String currentUser = "";
 
-    KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads, final @Nullable Timers timers) {
+    KvAccess(
+            final RevisionStore store,
+            final KvRequest request,
+            final KvReads reads,
+            final @Nullable Timers timers,
+            final GatewayKeys keys) {
+        this.keys = keys;
         this.timers = timers;
         this.store = store;
         this.request = request;
         this.reads = reads;
         tokens = new KvTokens(store.system());
         permits = new KvPermits(store, request);
-        callers = new KvCallers(KvRights.NONE, 0, tokens, new byte[0]);
+        loginKeys = new KvLoginKeys(store.system());
+        callers = new KvCallers(
+                KvRights.NONE, 0, tokens, loginKeys, new GatewayTokens(KvRights.NONE, keys, false, new byte[0]));
     }
 
     /** Reads the rights from the store. Called after a snapshot was loaded. */
-    public void reload() {
+    public void reload(final boolean isConcealed) {
+        isConcealing = isConcealed;
         final byte[] bytes = stored(RIGHTS);
         tokens.reload();
         publish(bytes.length == 0 ? KvRights.NONE : KvRightsCodec.decode(ByteBuffer.wrap(bytes)));
+        loginKeys.reload(callers.rights());
         isStrict = store.system().seek(STRICT, 0, STRICT.capacity());
     }
 
     private void publish(final KvRights rights) {
-        callers = new KvCallers(rights, version(), tokens, stored(SECRET));
+        callers = new KvCallers(
+                rights, version(), tokens, loginKeys, new GatewayTokens(rights, keys, isConcealing, stored(SECRET)));
+    }
+
+    /** Takes all further commands as {@linkplain KvGuard#conceal concealed}. */
+    void expectConcealed() {
+        isConcealing = true;
+        publish(callers.rights());
+    }
+
+    /** Removes the secrets of older command versions from the state, and starts to replace them. */
+    void retireSecrets() {
+        tokens.retireAll();
+        loginKeys.exposeAll(callers.rights());
+        removeSecret();
+    }
+
+    private void removeSecret() {
+        if (store.system().seek(SECRET, 0, SECRET.capacity())) {
+            store.system().remove();
+        }
     }
 
     public KvCallers callers() {
@@ -99,6 +135,7 @@ public final class KvAccess {
             return KvDenials.statusOf(request.argument());
         }
         final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
+        hasGatewayToken = false;
         if (!hasToken && !callers.isEnabled()) {
             return KvStatus.OK;
         }
@@ -125,7 +162,9 @@ public final class KvAccess {
         if (!callers.isEnabled() || (isQuery && Arrays.equals(token, KvLogins.OF_THIS_PROCESS))) {
             return KvStatus.OK;
         }
-        final @Nullable String user = callers.userOf(certified, token, nowMs);
+        final byte[] stored = isQuery ? callers.stored(token) : token;
+        hasGatewayToken = callers.isOfGateway(stored);
+        final @Nullable String user = callers.userOf(certified, stored, nowMs);
         if (user == null) {
             return KvStatus.INVALID_TOKEN;
         }
@@ -181,8 +220,9 @@ public final class KvAccess {
         if (!callers.isEnabled()) {
             return;
         }
-        final String user =
-                token.length == 0 && callers.isUser(certified) ? certified : callers.userOf(certified, token, nowMs);
+        final String user = token.length == 0 && callers.isUser(certified)
+                ? certified
+                : callers.userOf(certified, callers.stored(token), nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
@@ -194,8 +234,9 @@ public final class KvAccess {
     }
 
     void login(final CommittedCommand command, final ResponseWriter response) {
-        final String name =
-                callers.provenUser(command.user(), request.buffer(), request.valueOffset(), request.valueLength());
+        final boolean isFromGateway =
+                isConcealing ? hasGatewayToken : command.user().isEmpty();
+        final String name = callers.provenUser(isFromGateway, value(), isConcealing, command.timeMs());
         if (name == null) {
             reads.answer(response, KvStatus.WRONG_PASSWORD);
             return;
@@ -204,11 +245,20 @@ public final class KvAccess {
         if (command.version() >= KvRequestLayout.STRICT_ACCESS_SINCE) {
             keepTimer();
         }
+        KvResultLayout.putHeader(
+                response.buffer(), KvStatus.OK, callers.isEnabled() && loginKeys.isExposed(name), 0, store.revision());
+        response.length(KvResultLayout.HEADER_LENGTH);
+    }
+
+    void replaceKey(final CommittedCommand command, final ResponseWriter response) {
+        if (callers.isEnabled()) {
+            loginKeys.replace(currentUser, value(), command.timeMs());
+        }
         reads.answer(response, KvStatus.OK);
     }
 
     void setSecret(final ResponseWriter response) {
-        if (request.argument() == 1 || !callers.isEnabled() || stored(SECRET).length == 0) {
+        if (!isConcealing && (request.argument() == 1 || !callers.isEnabled() || stored(SECRET).length == 0)) {
             store.system()
                     .put(
                             SECRET,
@@ -246,7 +296,7 @@ public final class KvAccess {
                         .put(KvPasswordKeys.hash(stored(RIGHTS)))
                         .put(name)
                         .array())
-                : password.salt();
+                : loginKeys.saltOf(new String(name, UTF_8), password);
         final int at = KvResultLayout.HEADER_LENGTH;
         reads.answer(response, KvStatus.OK);
         response.buffer().putBytes(at, salt, 0, KvPasswordKeys.SALT_LENGTH);
@@ -277,7 +327,10 @@ public final class KvAccess {
             return;
         }
         final KvRights old = callers.rights();
-        tokens.removeUsers(name -> !Objects.equals(passwordOf(old, name), passwordOf(changed, name)));
+        final Predicate<String> hasOtherPassword =
+                name -> !Objects.equals(passwordOf(old, name), passwordOf(changed, name));
+        tokens.removeUsers(hasOtherPassword);
+        old.users().keySet().stream().filter(hasOtherPassword).forEach(loginKeys::forget);
         store.system()
                 .put(
                         RIGHTS,
@@ -288,8 +341,8 @@ public final class KvAccess {
                         request.valueLength(),
                         version() + 1);
         // While the rights are not enabled, any client can set or back up the secret.
-        if (!changed.isEnabled() && store.system().seek(SECRET, 0, SECRET.capacity())) {
-            store.system().remove();
+        if (!changed.isEnabled()) {
+            removeSecret();
         }
         publish(changed);
         KvResultWriter.answer(response, KvStatus.OK, version());

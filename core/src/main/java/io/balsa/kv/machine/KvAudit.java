@@ -8,9 +8,9 @@ import io.balsa.kv.store.BPlusTree;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -76,10 +76,8 @@ public final class KvAudit implements TimedStateMachine {
         if (hasChanged()) {
             final KvCallers callers = store.parts().access.callers();
             final byte[] token = tokenOf(command);
-            final String loggedIn = callers.userOf(token, command.timeMs());
-            final Proof ofToken = loggedIn != null && Arrays.equals(token, callers.gatewayToken(loggedIn))
-                    ? Proof.CERTIFICATE
-                    : Proof.LOGIN;
+            final String loggedIn = callers.userOf("", token, command.timeMs());
+            final Proof ofToken = callers.isOfGateway(token) ? Proof.CERTIFICATE : Proof.LOGIN;
             final Proof ofSession = command.user().isEmpty() ? Proof.NONE : Proof.CERTIFICATE;
             changes.accept(new Change(
                     command.index(),
@@ -126,6 +124,11 @@ public final class KvAudit implements TimedStateMachine {
     @Override
     public int commandVersion() {
         return store.commandVersion();
+    }
+
+    @Override
+    public StateGuard stateGuard() {
+        return store.stateGuard();
     }
 
     @Override

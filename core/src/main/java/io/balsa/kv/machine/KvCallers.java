@@ -12,9 +12,7 @@ import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard.Denial;
-import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,16 +25,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread. The rights are fixed, and the logins are those of the moment.
  */
 public final class KvCallers {
+    private static final int NAME_OFFSET = KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
+
     private final KvRights rights;
     private final long version;
     private final KvTokens tokens;
     private final int[] iterations;
 
-    private final Map<String, byte[]> gatewayTokens = new HashMap<>();
-    private final Map<ByteBuffer, String> gatewayUsers = new HashMap<>();
+    private final KvLoginKeys loginKeys;
+    private final GatewayTokens gateways;
 
-    /** @param secret the source of the gateway tokens; empty for none */
-    KvCallers(final KvRights rights, final long version, final KvTokens tokens, final byte[] secret) {
+    KvCallers(
+            final KvRights rights,
+            final long version,
+            final KvTokens tokens,
+            final KvLoginKeys loginKeys,
+            final GatewayTokens gateways) {
+        this.loginKeys = loginKeys;
+        this.gateways = gateways;
         this.rights = rights;
         this.version = version;
         this.tokens = tokens;
@@ -46,26 +52,47 @@ public final class KvCallers {
                 .mapToInt(KvPassword::iterations)
                 .distinct()
                 .toArray();
-        if (secret.length > 0) {
-            rights.users().forEach((name, user) -> addGatewayToken(secret, name, user.password()));
-        }
     }
 
-    /** The token depends on the password, so that a new password ends it like any other token. */
-    private void addGatewayToken(final byte[] secret, final String name, final @Nullable KvPassword password) {
-        final byte[] verifier = password == null ? new byte[0] : password.verifier();
-        final ByteBuffer source = ByteBuffer.allocate(secret.length + KvPasswordKeys.KEY_LENGTH + verifier.length)
-                .put(secret)
-                .put(KvPasswordKeys.hash(name.getBytes(UTF_8)))
-                .put(verifier);
-        final byte[] token = KvLogins.gatewayToken(source.array());
-        gatewayTokens.put(name, token);
-        gatewayUsers.put(ByteBuffer.wrap(token), name);
+    /** Returns whether secrets stay out of the log and the state, see {@link KvLogins}. */
+    public boolean isConcealing() {
+        return gateways.isConcealing();
     }
 
-    /** Returns the gateway token of a user, see {@link KvLogins}. Returns null if the user is unknown, or the store has no secret. */
+    /** Returns this node's gateway token for a user, see {@link KvLogins}, or null if there is none. */
     public byte @Nullable [] gatewayToken(final String user) {
-        return gatewayTokens.get(user);
+        return gateways.tokenOf(user);
+    }
+
+    /** Returns whether tokens from the time before secrets were concealed can still be valid. */
+    public boolean hasOldTokens() {
+        return !isConcealing() || tokens.hasRetired();
+    }
+
+    /** Returns whether a token belongs to a user. */
+    public boolean knows(final byte[] token) {
+        return userOf(token) != null;
+    }
+
+    /** For a valid token from the time before secrets were concealed, returns its user's gateway token for the time after. Otherwise null. */
+    public byte @Nullable [] successorOf(final byte[] token) {
+        final boolean isOld = !isConcealing() || (tokens.hasRetired() && tokens.isRetired(stored(token)));
+        final String user = isOld ? userOf(token) : null;
+        return user == null ? null : gateways.ownTokenOf(user);
+    }
+
+    /** Returns the form that the token of a client has in the log and in the state. */
+    byte[] stored(final byte[] token) {
+        if (!isConcealing()) {
+            return token;
+        }
+        final byte[] alias = gateways.aliasOf(token);
+        return alias == null ? KvTokens.hash(token) : alias;
+    }
+
+    /** Returns whether a stored token stands for a gateway token. */
+    boolean isOfGateway(final byte[] stored) {
+        return gateways.userOf(stored) != null;
     }
 
     /** Returns the gateway token of some user with the role root, or null. Never use it for a request of a client. */
@@ -73,26 +100,20 @@ public final class KvCallers {
         return rights.users().keySet().stream()
                 .filter(rights::isRoot)
                 .findFirst()
-                .map(gatewayTokens::get)
+                .map(gateways::tokenOf)
                 .orElse(null);
     }
 
-    /** Returns the user that a token belongs to, or null if the token is not valid. */
+    /** Returns the user of a {@link #stored} token, or null if it is not valid. A client whose certificate names a user is not a gateway. */
     @Nullable
-    String userOf(final byte[] token, final long nowMs) {
-        final String user = tokens.userOf(token, nowMs);
-        return user == null ? gatewayUsers.get(ByteBuffer.wrap(token)) : user;
-    }
-
-    /** Like {@link #userOf(byte[], long)}. A client whose certificate names a user is not a gateway. */
-    @Nullable
-    String userOf(final String certified, final byte[] token, final long nowMs) {
-        return certified.isEmpty() ? userOf(token, nowMs) : tokens.userOf(token, nowMs);
+    String userOf(final String certified, final byte[] stored, final long nowMs) {
+        final String user = tokens.userOf(stored, nowMs);
+        return user == null && certified.isEmpty() ? gateways.userOf(stored) : user;
     }
 
     /** Returns the user of a token that is still stored, or null. */
     private @Nullable String userOf(final byte @Nullable [] token) {
-        return token == null ? null : userOf(token, Long.MIN_VALUE);
+        return token == null ? null : userOf("", stored(token), Long.MIN_VALUE);
     }
 
     /** Returns the callers of a store. They are at least as new as the state that any answered query has seen. */
@@ -121,11 +142,9 @@ public final class KvCallers {
 
     /** Returns whether a token belongs to a user, and was last extended before a time, in milliseconds since 1970. */
     public boolean isUnusedSince(final byte[] token, final long timeMs) {
-        return knows(token) && userOf(token, timeMs + KvTokens.LIFETIME_MS) == null;
-    }
-
-    private boolean knows(final byte[] token) {
-        return userOf(token) != null;
+        final byte[] stored = stored(token);
+        return tokens.userOf(stored, Long.MIN_VALUE) != null
+                && tokens.userOf(stored, timeMs + KvTokens.LIFETIME_MS) == null;
     }
 
     /**
@@ -170,12 +189,17 @@ public final class KvCallers {
         final int bodyLength = length - KvRequestLayout.HEADER_LENGTH;
         return switch (bodyLength < 0 ? 0 : KvRequestLayout.operation(command, offset)) {
             case KvRequestLayout.AS_USER ->
-                userOf(certified, bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH)), Long.MIN_VALUE)
+                userOf(
+                                        certified,
+                                        stored(bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH))),
+                                        Long.MIN_VALUE)
                                 != null
                         ? KvStatus.OK
                         : KvStatus.INVALID_TOKEN;
             case KvRequestLayout.LOGIN ->
-                provenUser(certified, command, body, bodyLength) != null ? KvStatus.OK : KvStatus.WRONG_PASSWORD;
+                isProven(!isConcealing() && certified.isEmpty(), command, body, bodyLength)
+                        ? KvStatus.OK
+                        : KvStatus.WRONG_PASSWORD;
             default -> isUser(certified) ? KvStatus.OK : KvStatus.USER_REQUIRED;
         };
     }
@@ -191,20 +215,35 @@ public final class KvCallers {
         return !name.isEmpty() && rights.users().containsKey(name);
     }
 
+    /** Returns the command that a gateway sends for a login. If the gateway has checked an imported password, it adds its token. */
+    public byte[] vouched(final String user, final byte[] login) {
+        final KvPassword password = passwordOf(user);
+        final byte[] token = gatewayToken(user);
+        final int body = KvRequestLayout.HEADER_LENGTH;
+        return token != null
+                        && password != null
+                        && password.iterations() < 0
+                        && isProven(true, new UnsafeBuffer(login), body, login.length - body)
+                ? KvLogins.asUser(token, login)
+                : login;
+    }
+
+    private boolean isProven(
+            final boolean isFromGateway, final DirectBuffer login, final int offset, final int length) {
+        return length > NAME_OFFSET
+                && provenUser(isFromGateway, bytes(login, offset, length), false, Long.MIN_VALUE) != null;
+    }
+
     /** Returns the user whose password the value of a login proves, or null; see {@link KvLogins}. */
     @Nullable
-    String provenUser(final String certified, final DirectBuffer login, final int offset, final int length) {
-        final int nameOffset = KvLogins.TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH;
-        if (length <= nameOffset) {
-            return null;
-        }
-        final String name = new String(bytes(login, offset + nameOffset, length - nameOffset), UTF_8);
+    String provenUser(final boolean isFromGateway, final byte[] login, final boolean isConcealed, final long nowMs) {
+        final String name = new String(login, NAME_OFFSET, login.length - NAME_OFFSET, UTF_8);
         final KvPassword password = passwordOf(name);
-        final byte[] key = bytes(login, offset + KvLogins.TOKEN_LENGTH, KvPasswordKeys.KEY_LENGTH);
-        // Only a gateway checks an imported password. Its key proves less, because a backup reveals it.
+        final byte[] key = Arrays.copyOfRange(login, KvLogins.TOKEN_LENGTH, NAME_OFFSET);
+        // Only a gateway checks an imported password. Its key proves nothing, because a backup reveals it.
         return password != null
-                        && (password.iterations() >= 0 || certified.isEmpty())
-                        && KvPasswordKeys.accepts(password, key)
+                        && (password.iterations() >= 0 || isFromGateway)
+                        && loginKeys.accepts(name, password, isConcealed ? key : KvPasswordKeys.hash(key), nowMs)
                 ? name
                 : null;
     }

@@ -3,16 +3,28 @@ package io.balsa.kv.machine;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
+import java.util.UUID;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the node about the users of the store. */
-public record KvGuard(KvStateMachine store) implements StateGuard {
+/**
+ * Tells the node about the users of the store.
+ *
+ * <p>Only this class makes the store expect concealed commands. If a wrapper of the store hides the guard, no leader conceals them, and a
+ * client could send the bytes that it has found in a backup.
+ *
+ * @param publish shows the current callers to other threads
+ */
+public record KvGuard(KvStateMachine store, GatewayKeys keys, Runnable publish) implements StateGuard {
     /** Length of an ordinary put in bytes. */
     private static final int PUT_BYTES = 64 << 10;
+
+    private static final int WRAPPER_LENGTH = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
 
     @Override
     public String whyNoWrites() {
@@ -28,11 +40,65 @@ public record KvGuard(KvStateMachine store) implements StateGuard {
     }
 
     @Override
+    public int concealsSince() {
+        return KvRequestLayout.CONCEALED_SINCE;
+    }
+
+    @Override
+    public void onVersion(final int previous, final int active) {
+        if (active >= concealsSince()) {
+            store.parts().access.expectConcealed();
+            publish.run();
+            if (previous < concealsSince()) {
+                store.parts().access.retireSecrets();
+            }
+        }
+    }
+
+    @Override
+    public boolean hasSecrets(final DirectBuffer command, final int offset, final int length) {
+        final int operation = length >= WRAPPER_LENGTH ? KvRequestLayout.operation(command, offset) : 0;
+        return operation == KvRequestLayout.AS_USER || operation == KvRequestLayout.LOGIN;
+    }
+
+    @Override
+    public void conceal(final MutableDirectBuffer command, final int offset, final int length) {
+        concealOuter(command, offset, length);
+        // The store rejects deeper nesting.
+        if (KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER
+                && hasSecrets(command, offset + WRAPPER_LENGTH, length - WRAPPER_LENGTH)) {
+            concealOuter(command, offset + WRAPPER_LENGTH, length - WRAPPER_LENGTH);
+        }
+    }
+
+    private void concealOuter(final MutableDirectBuffer command, final int offset, final int length) {
+        final int tokenOffset = offset + KvRequestLayout.HEADER_LENGTH;
+        final byte[] token = KvCallers.bytes(command, tokenOffset, KvLogins.TOKEN_LENGTH);
+        if (KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER) {
+            command.putBytes(tokenOffset, store.parts().access.callers().stored(token));
+        } else if (length >= WRAPPER_LENGTH + KvPasswordKeys.KEY_LENGTH) {
+            final int keyOffset = offset + WRAPPER_LENGTH;
+            command.putBytes(tokenOffset, KvTokens.hash(token));
+            command.putBytes(
+                    keyOffset, KvPasswordKeys.hash(KvCallers.bytes(command, keyOffset, KvPasswordKeys.KEY_LENGTH)));
+        }
+    }
+
+    @Override
+    public UUID ownKey() {
+        return keys.own();
+    }
+
+    @Override
+    public void onPeerKey(final int peerId, final UUID key) {
+        keys.onPeerKey(peerId, key);
+    }
+
+    @Override
     public boolean changesRights(final DirectBuffer command, final int offset, final int length) {
-        final int wrapperLength = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
         int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
-        if (operation == KvRequestLayout.AS_USER && length > wrapperLength) {
-            operation = KvRequestLayout.operation(command, offset + wrapperLength);
+        if (operation == KvRequestLayout.AS_USER && length > WRAPPER_LENGTH) {
+            operation = KvRequestLayout.operation(command, offset + WRAPPER_LENGTH);
         }
         return operation == KvRequestLayout.CHANGE_RIGHTS
                 || operation == KvRequestLayout.SET_STRICT

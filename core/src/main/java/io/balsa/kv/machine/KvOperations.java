@@ -65,6 +65,7 @@ public final class KvOperations {
             case KvRequestLayout.LEASE_RENEW -> leases.renew(request, command, response);
             case KvRequestLayout.LOGIN -> access.login(command, response);
             case KvRequestLayout.SET_SECRET -> access.setSecret(response);
+            case KvRequestLayout.REPLACE_KEY -> access.replaceKey(command, response);
             case KvRequestLayout.SET_STRICT -> access.setStrict(response);
             case KvRequestLayout.CHANGE_RIGHTS -> access.change(response);
             case KvRequestLayout.RAISE_ALARM -> alarms.raise(request.argument(), response);

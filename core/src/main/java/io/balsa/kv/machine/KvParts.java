@@ -15,11 +15,11 @@ public final class KvParts {
     public final KvOperations operations;
 
     /** @param timers timers of the node; null until the node has provided them */
-    public KvParts(final KvRequest request, final @Nullable Timers timers) {
+    public KvParts(final KvRequest request, final @Nullable Timers timers, final GatewayKeys keys) {
         final KvReads reads = new KvReads(store);
         transactions = new KvTransactions(store, reads, new KvResultWriter());
         leases = new KvLeases(store, reads, timers);
-        access = new KvAccess(store, request, reads, timers);
+        access = new KvAccess(store, request, reads, timers, keys);
         operations = new KvOperations(
                 request,
                 new KvKeys(store, request),

@@ -71,6 +71,7 @@ final class KvPermits {
             case KvRequestLayout.COMPACT, KvRequestLayout.LEASES -> !isStrict;
             case KvRequestLayout.LEASE_GRANT,
                     KvRequestLayout.LOGIN,
+                    KvRequestLayout.REPLACE_KEY,
                     KvRequestLayout.SALT,
                     KvRequestLayout.STATE,
                     KvRequestLayout.ALARMS,

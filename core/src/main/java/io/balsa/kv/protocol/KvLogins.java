@@ -19,14 +19,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   request      value                         response after its header
  *   SALT         name                          salt, iterations (int32, big endian)
- *   LOGIN        token, key, name              -
+ *   LOGIN        token, key, name              - (the flag of the header asks for REPLACE_KEY)
+ *   REPLACE_KEY  new salt, hash of its key     -
  *   AS_USER      a request; its key is the token
  * </pre>
  *
- * <p>A gateway checks the certificates of its clients itself. To act for their users, it uses <em>gateway tokens</em>. Each node derives
- * them from a secret in its state, so they need no login and do not expire. No request returns the secret or such a token.
- * But a backup contains the secret. So a gateway rejects such a token from any client, and the store rejects it from a client whose
- * certificate names a user.
+ * <p>The leader <em>conceals</em> each command before it enters the log: it replaces tokens and keys by their hashes. The state contains
+ * only hashes, too. A hash from a backup gives no access, because the leader would hash it again.
+ *
+ * <p>A gateway checks certificates and imported passwords itself. To act for their users, it uses <em>gateway tokens</em>. Each node derives
+ * them from a random key in its memory, which only its peers learn. They need no login and do not expire. A gateway rejects such a token
+ * from any client, and the store rejects it from a client whose certificate names a user.
+ *
+ * <p>Before {@link KvRequestLayout#CONCEALED_SINCE}, nothing is concealed, and gateway tokens come from a secret in the state.
  *
  * <p>Threading: stateless.
  */
@@ -68,7 +73,15 @@ public final class KvLogins {
                 .put(key.apply(salt, iterations))
                 .put(nameBytes)
                 .array();
-        KvResponses.checked(commands.apply(request(KvRequestLayout.LOGIN, proof)));
+        if (KvResultLayout.isThen(KvResponses.checked(commands.apply(request(KvRequestLayout.LOGIN, proof))))) {
+            new SecureRandom().nextBytes(salt);
+            final byte[] replacement = ByteBuffer.allocate(salt.length + KvPasswordKeys.KEY_LENGTH)
+                    .put(salt)
+                    .put(KvPasswordKeys.hash(key.apply(salt, iterations)))
+                    .array();
+            // If the store rejects this, it asks again at the next login.
+            final byte[] unused = commands.apply(asUser(token, request(KvRequestLayout.REPLACE_KEY, replacement)));
+        }
         return token;
     }
 

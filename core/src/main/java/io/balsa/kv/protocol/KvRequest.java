@@ -79,6 +79,12 @@ public final class KvRequest {
                 check(
                         length,
                         keyLength == 0 && valueLength == KvLogins.TOKEN_LENGTH && (argument == 0 || argument == 1));
+            case KvRequestLayout.REPLACE_KEY ->
+                check(
+                        length,
+                        keyLength == 0
+                                && valueLength == KvPasswordKeys.SALT_LENGTH + KvPasswordKeys.KEY_LENGTH
+                                && argument == 0);
             case KvRequestLayout.SET_STRICT ->
                 check(length, keyLength == 0 && valueLength == 0 && (argument == 0 || argument == 1));
             case KvRequestLayout.LEASE_REVOKE, KvRequestLayout.REFUSED ->

@@ -36,7 +36,7 @@ import org.agrona.MutableDirectBuffer;
  *                                      first revision
  *   LEASE_GRANT and other requests about leases: see {@link KvLeaseLayout}
  *   AS_USER               token        a request            0                                 -
- *   LOGIN, SALT: see {@link KvLogins}
+ *   LOGIN, SALT, REPLACE_KEY: see {@link KvLogins}
  *   CHANGE_RIGHTS         -            new rights           current version of the rights     -
  *   RIGHTS     (query)    -            -                    0                                 -
  *   OWN_RIGHTS (query)    -            -                    0                                 -
@@ -56,7 +56,7 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 6;
+    public static final int COMMAND_VERSION = 7;
     /** First command version in which changes have revisions. */
     public static final int REVISIONS_SINCE = 2;
     /** First command version in which a request is executed with the rights of the user of its session. */
@@ -75,6 +75,8 @@ public final class KvRequestLayout {
     public static final int STRICT_ACCESS_SINCE = 6;
     /** First command version in which leases are extended after very many others have ended. */
     public static final int LEASE_WORK_SINCE = 6;
+    /** First command version in which the log and the state contain no secrets, see {@link KvLogins}. */
+    public static final int CONCEALED_SINCE = 7;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
@@ -145,8 +147,10 @@ public final class KvRequestLayout {
     /** Stands in the log for a command that the leader has refused because its sender is unknown. */
     public static final int REFUSED = 41;
 
-    /** Sets the secret with which a gateway acts for the user of a certificate, see {@link KvLogins}. */
+    /** Sets the source of the gateway tokens. Changes nothing from {@link #CONCEALED_SINCE} on. */
     public static final int SET_SECRET = 42;
+    /** Replaces the login key of the sender, if the log of an older command version may contain it. */
+    public static final int REPLACE_KEY = 43;
 
     /** If this bit is set in the argument of {@link #SCAN}, the response omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
@@ -172,6 +176,7 @@ public final class KvRequestLayout {
             case DELETE_IF_VERSION, DELETE_IF_VALUE -> 1;
             case RAISE_ALARM, DISARM_ALARM, ALARMS, OWN_RIGHTS -> ALARMS_SINCE;
             case SET_STRICT, SET_SECRET, REFUSED -> STRICT_ACCESS_SINCE;
+            case REPLACE_KEY -> CONCEALED_SINCE;
             default -> REVISIONS_SINCE;
         };
     }

@@ -46,6 +46,7 @@ public final class KvText {
             case KvRequestLayout.LOGIN -> "LOGIN " + name(loginName(request));
             case KvRequestLayout.CHANGE_RIGHTS -> "CHANGE RIGHTS";
             case KvRequestLayout.SET_SECRET -> "SET SECRET";
+            case KvRequestLayout.REPLACE_KEY -> "REPLACE KEY";
             case KvRequestLayout.SET_STRICT -> "SET STRICT " + (request.argument() == 1 ? "on" : "off");
             case KvRequestLayout.REFUSED -> "REFUSED " + KvDenials.statusOf(request.argument());
             case KvRequestLayout.TRANSACTION ->

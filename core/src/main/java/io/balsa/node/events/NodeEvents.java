@@ -118,7 +118,7 @@ public final class NodeEvents {
     public static void versionRaised(final int nodeId, final int version, final long index) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} activates a new command version, because all members can apply it: version={1},"
+                "node {0} activates a new command version, which all started members can apply: version={1},"
                         + " index={2}; from now on, the members cannot be downgraded to an older build",
                 nodeId,
                 version,

@@ -121,6 +121,7 @@ public final class ReplicaParts {
                 .newReadQueue(
                         config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
         apply = applyAgent(host);
+        reports.exchangeKeysOf(apply.rights().machine());
         apply.wakeWith(schedule()::wakeUp);
         try {
             recovery.restore(apply, raft.status());

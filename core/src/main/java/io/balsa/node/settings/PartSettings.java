@@ -17,6 +17,7 @@ import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
@@ -54,8 +55,13 @@ public final class PartSettings {
         if (config.isOn(NodeSetting.WITNESS)) {
             return IndexReportHandler.WITNESS;
         }
+        // With concealed secrets, peers need each other's keys, which follow the fields of a report.
+        final StateGuard guard = stateMachine.stateGuard();
+        final int newest = guard == null || uses(config, Feature.GROWING_MESSAGES)
+                ? stateMachine.commandVersion()
+                : Math.min(stateMachine.commandVersion(), guard.concealsSince() - 1);
         return uses(config, Feature.COMMAND_VERSIONS)
-                ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
+                ? Math.min(newest, config.getInt(NodeSetting.MAX_COMMAND_VERSION))
                 : 0;
     }
 

@@ -36,6 +36,9 @@ public interface IndexReportHandler {
      */
     default void onZone(final int from, final int zone) {}
 
+    /** Receives the two halves of a peer's {@link io.balsa.statemachine.StateGuard#ownKey}, directly before each index report. */
+    default void onKey(final int from, final long high, final long low) {}
+
     /** Receives the report that a peer cannot serve. The peer repeats it as long as that lasts. */
     default void onLagging(final int from) {}
 }

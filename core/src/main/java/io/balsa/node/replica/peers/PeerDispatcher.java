@@ -446,6 +446,14 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(heldIndex, rememberedIndex, commandVersion)) {
             return "number out of range";
         }
+        if (PeerMessage.blockLength(buffer, block - PeerMessage.BLOCK_OFFSET)
+                >= IndexReportDecoder.BLOCK_LENGTH + 2 * Long.BYTES) {
+            final int at = block + IndexReportDecoder.BLOCK_LENGTH;
+            indexReports.onKey(
+                    from,
+                    buffer.getLong(at, IndexReportDecoder.BYTE_ORDER),
+                    buffer.getLong(at + Long.BYTES, IndexReportDecoder.BYTE_ORDER));
+        }
         indexReports.onIndexReport(from, heldIndex, rememberedIndex, commandVersion);
         return null;
     }

@@ -26,7 +26,10 @@ import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
+import java.util.UUID;
 import java.util.function.IntPredicate;
+import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the messages of a Raft group and gives them to the {@link Transport}.
@@ -297,10 +300,28 @@ public class PeerPublisher {
      */
     public boolean sendIndexReport(
             final int peerId, final long heldIndex, final long rememberedIndex, final int commandVersion) {
+        return sendIndexReport(peerId, heldIndex, rememberedIndex, commandVersion, null);
+    }
+
+    /** @param key see {@link IndexReportHandler#onKey}; null for none */
+    boolean sendIndexReport(
+            final int peerId,
+            final long heldIndex,
+            final long rememberedIndex,
+            final int commandVersion,
+            final @Nullable UUID key) {
+        final UUID sent = Feature.GROWING_MESSAGES.isIn(transport.version(peerId)) ? key : null;
+        final MutableDirectBuffer message = sender.begin(
+                groupId,
+                IndexReportEncoder.TEMPLATE_ID,
+                IndexReportEncoder.BLOCK_LENGTH + (sent == null ? 0 : 2 * Long.BYTES));
+        if (sent != null) {
+            final int at = PeerMessage.BLOCK_OFFSET + IndexReportEncoder.BLOCK_LENGTH;
+            message.putLong(at, sent.getMostSignificantBits(), IndexReportEncoder.BYTE_ORDER);
+            message.putLong(at + Long.BYTES, sent.getLeastSignificantBits(), IndexReportEncoder.BYTE_ORDER);
+        }
         codecs.indexReportOut
-                .wrap(
-                        sender.begin(groupId, IndexReportEncoder.TEMPLATE_ID, IndexReportEncoder.BLOCK_LENGTH),
-                        PeerMessage.BLOCK_OFFSET)
+                .wrap(message, PeerMessage.BLOCK_OFFSET)
                 .heldIndex(heldIndex)
                 .rememberedIndex(rememberedIndex)
                 .commandVersion(commandVersion);

@@ -6,8 +6,10 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.statemachine.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the highest index that the receiver has ever reported to the sender. If the receiver has lost entries, it then learns of the loss
  *       before any node asks for its vote: {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link io.balsa.node.replica.requests.CommandVersions}; a witness sends a special value instead
+ *   <li>the {@linkplain StateGuard#ownKey key} of the sender, if its state machine has one
  * </ul>
  *
  * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
@@ -74,6 +77,7 @@ public final class PeerReports implements IndexReportHandler {
     private final List<Peer> known = new ArrayList<>(2);
 
     private @Nullable PeerPublisher peers;
+    private @Nullable StateGuard guard;
     private long ownIndex;
     private long ticks;
     private long dueTick;
@@ -106,6 +110,11 @@ public final class PeerReports implements IndexReportHandler {
     public void connect(final PeerPublisher newPeers) {
         peers = newPeers;
         newPeers.withholdPayloadsFrom(this::isWitness);
+    }
+
+    /** Sets the owner of the keys, null for none. Called before the first duty cycle. */
+    public void exchangeKeysOf(final @Nullable StateGuard owner) {
+        guard = owner;
     }
 
     /** Stores each reported index in the duty cycle. A shared log takes such writes without waiting for the disk. */
@@ -191,7 +200,12 @@ public final class PeerReports implements IndexReportHandler {
     private void tell(final Peer peer) {
         if (peers != null
                 && tellZone(peer)
-                && peers.sendIndexReport(peer.nodeId, ownIndex, peer.held.get(), ownCommandVersion)) {
+                && peers.sendIndexReport(
+                        peer.nodeId,
+                        ownIndex,
+                        peer.held.get(),
+                        ownCommandVersion,
+                        guard == null ? null : guard.ownKey())) {
             peer.toldIndex = ownIndex;
         }
     }
@@ -242,6 +256,14 @@ public final class PeerReports implements IndexReportHandler {
         final Peer peer = find(from);
         if (peer != null) {
             peer.laggingUntilTick = ticks + 2L * ticksBetween;
+        }
+    }
+
+    @Override
+    public void onKey(final int from, final long high, final long low) {
+        // The key stays the same on a connection, and later reports must not allocate.
+        if (guard != null && !hasHeardFrom(from)) {
+            guard.onPeerKey(from, new UUID(high, low));
         }
     }
 

@@ -216,12 +216,22 @@ public final class ClientRequests implements IngressHandler {
         if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
-        if (!clock.beforeCommand() || !append(EntryType.COMMAND, buffer, offset, length)) {
+        if (!clock.beforeCommand() || !appendCommand(buffer, offset, length)) {
             return false;
         }
         order.onTaken(connectionId, sessionId, sequence);
         unapplied.add(log.lastIndex(), length);
         return true;
+    }
+
+    private boolean appendCommand(final DirectBuffer buffer, final int offset, final int length) {
+        if (!apply.isAtHand()) {
+            return false;
+        }
+        final DirectBuffer concealed = apply.rights().conceal(buffer, offset, length);
+        return concealed == null
+                ? append(EntryType.COMMAND, buffer, offset, length)
+                : append(EntryType.COMMAND, concealed, 0, length);
     }
 
     private boolean refuseCommand(
