@@ -12,7 +12,7 @@ package io.balsa.statemachine;
  * <p>Closing a client also closes its session. If the client's process or connection ends before the client is closed, the session remains
  * open. The client can then reconnect and continue the session. To release something after a time, use a {@link TimedStateMachine} as well.
  */
-public interface SessionStateMachine extends StateMachine {
+public interface SessionStateMachine extends StateMachine, UsesEvents {
     /**
      * Returns the first command version in which this state machine tracks sessions. If an earlier build did not track them, return the new
      * {@link #commandVersion}. When that version becomes active, {@link #onSessionOpened} is called for each open session. The default is
@@ -21,12 +21,6 @@ public interface SessionStateMachine extends StateMachine {
     default int sessionsSince() {
         return 0;
     }
-
-    /**
-     * Gives the state machine an object with which it can send events. Called once, before {@link #loadSnapshot} and before all other methods of
-     * this interface. The default does nothing.
-     */
-    default void useEvents(final Events events) {}
 
     /**
      * Called when a client has opened a session.

@@ -6,7 +6,7 @@ package io.balsa.statemachine;
  *
  * <p>A state machine must not use the clock of its own machine, because each node applies a command at a different time.
  */
-public interface TimedStateMachine extends StateMachine {
+public interface TimedStateMachine extends StateMachine, UsesTimers {
     /**
      * Returns the first command version in which this state machine uses the clock. If an earlier build did not use the clock, return the new
      * {@link #commandVersion}. The clock then starts when that version becomes active. The default is 0, for a service that has always used the
@@ -34,12 +34,6 @@ public interface TimedStateMachine extends StateMachine {
     default boolean needsSteadyClock() {
         return false;
     }
-
-    /**
-     * Gives the state machine the clock and the timers. Called once, before {@link #loadSnapshot} and before all other methods of this
-     * interface. The default does nothing.
-     */
-    default void useTimers(final Timers timers) {}
 
     /**
      * Called when a timer has expired. Like a command, a timer is handled exactly once, at the same position of the log on all nodes. The

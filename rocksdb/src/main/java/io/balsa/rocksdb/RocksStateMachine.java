@@ -9,6 +9,8 @@ import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import io.balsa.statemachine.UsesEvents;
+import io.balsa.statemachine.UsesTimers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -28,7 +30,7 @@ import org.rocksdb.Options;
  *
  * <p>Threading: called by one thread at a time. Errors: a callback that throws an exception leaves no change. A disk error stops the replica.
  */
-public abstract class RocksStateMachine implements DiskStateMachine {
+public abstract class RocksStateMachine implements DiskStateMachine, UsesTimers, UsesEvents {
     private static final long DEFAULT_MEMORY_BYTES = 256 << 20;
 
     final CallBatch calls = new CallBatch();
@@ -141,7 +143,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         }
     }
 
-    /** Implements {@link TimedStateMachine#useTimers}. */
+    @Override
     public final void useTimers(final Timers timers) {
         calls.use(timers);
     }
@@ -151,7 +153,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         atomically(() -> onTimer(timerId, expiryMs, calls));
     }
 
-    /** Implements {@link SessionStateMachine#useEvents}. */
+    @Override
     public final void useEvents(final Events events) {
         calls.use(events);
     }
