@@ -4,8 +4,8 @@
  *
  * <p>The JVM needs the flag {@code --add-opens java.base/jdk.internal.misc=org.agrona}.
  */
-// Agrona is an automatic module: it has no module-info, but its manifest sets the module name.
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+// Agrona is an automatic module: it has no module-info, but its manifest sets the module name. The gateway is built after this module.
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic", "module"})
 module io.balsa.core {
     requires transitive org.agrona;
     requires java.management;
@@ -37,6 +37,14 @@ module io.balsa.core {
     exports io.balsa.kv.history;
     uses io.balsa.kv.EtcdFormats;
     uses io.balsa.kv.KvGateway;
+
+    // Internal packages that the gateway for etcd needs
+    exports io.balsa.codec to io.balsa.etcd;
+    exports io.balsa.kv.machine to io.balsa.etcd;
+    exports io.balsa.kv.protocol to io.balsa.etcd;
+    exports io.balsa.kv.store to io.balsa.etcd;
+    exports io.balsa.kv.tools to io.balsa.etcd;
+    exports io.balsa.network to io.balsa.etcd;
 
     // The algorithm alone
     exports io.balsa.consensus;

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
@@ -119,7 +120,9 @@ class ModuleTest {
                 .results()
                 .map(include -> include.group(1).replace('/', '.'));
 
-        assertThat(descriptor().exports().stream().map(ModuleDescriptor.Exports::source))
+        assertThat(descriptor().exports().stream()
+                        .filter(export -> !export.targets().equals(Set.of("io.balsa.etcd")))
+                        .map(ModuleDescriptor.Exports::source))
                 .hasSameElementsAs(Stream.concat(described, Stream.of("io.balsa.consensus.progress"))
                         .toList());
     }

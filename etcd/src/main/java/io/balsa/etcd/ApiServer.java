@@ -9,10 +9,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -64,6 +63,7 @@ final class ApiServer implements AutoCloseable {
      * @param pages additional pages by their paths, for HTTP/1.1
      * @throws IOException if the port cannot be opened
      */
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the successor of NioEventLoopGroup.
     ApiServer(
             final InetSocketAddress address,
             final int threads,
@@ -72,8 +72,7 @@ final class ApiServer implements AutoCloseable {
             final List<ApiMethod<?, ?>> methods,
             final Map<String, HttpPage.Source> pages)
             throws IOException {
-        workers = new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory("balsa-etcd", true), NioIoHandler.newFactory());
+        workers = new NioEventLoopGroup(threads, new DefaultThreadFactory("balsa-etcd", true));
         final int maxMessageBytes = settings.maxRequestBytes() + OVERHEAD_BYTES;
         final long roomBytes =
                 Math.max(2L * maxMessageBytes, Runtime.getRuntime().maxMemory() / HEAP_PARTS);

@@ -1,7 +1,9 @@
 package io.balsa.etcd;
 
+import com.fasterxml.jackson.core.json.PackageVersion;
 import io.balsa.kv.KvGateway;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.node.Library;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
@@ -63,10 +65,20 @@ public final class EtcdGateway implements KvGateway {
 
     @Override
     public AutoCloseable start(final RaftNode node, final KvStateMachine store, final Properties properties) {
+        checkLibraries();
         final EtcdSettings settings = EtcdSettings.of(properties, node.config());
         final Running running = new Running(node, store, settings);
         LOGGER.log(System.Logger.Level.INFO, "the gateway serves clients of etcd: port={0,number,#}", running.port());
         return running;
+    }
+
+    private static void checkLibraries() {
+        final String user = "the gateway for etcd";
+        for (final String name : List.of("netty-common", "netty-transport", "netty-handler", "netty-codec-http2")) {
+            new Library(user, "io.netty:" + name, "4.1.121")
+                    .check(Channel.class.getClassLoader(), "META-INF/io.netty.versions.properties", name + ".version");
+        }
+        new Library(user, "com.fasterxml.jackson.core:jackson-core", "2.19").check(PackageVersion.VERSION.toString());
     }
 
     /** A gateway with its port and its access to the store. */

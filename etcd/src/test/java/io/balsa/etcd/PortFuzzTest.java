@@ -269,7 +269,8 @@ final class PortFuzzTest {
             channel.config().setAllocator(buffers);
             channel.pipeline()
                     .addLast(new HttpDetector(
-                            new GrpcServer(MAX_BYTES, memory, new GrpcCalls(methods)::start)::serve,
+                            opened -> new GrpcServer(MAX_BYTES, memory, new GrpcCalls(methods)::start)
+                                    .serve(opened, () -> 0),
                             http -> HttpCalls.serve(http, MAX_BYTES, memory, HttpCalls.byPath(methods), Map.of())));
             context = channel.pipeline().firstContext();
         }

@@ -1,5 +1,6 @@
 package io.balsa.typed.codecs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.PropertyName;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Lets Jackson leave out a field only if a new object has the same value there. Decoding does not set a missing field. So if a 0 were left
  * out for {@code int seats = 2}, it would be decoded as 2.
  *
- * <p>A parameter of a constructor needs no such care: it gets null, 0 or false if it is missing.
+ * <p>A parameter of a constructor needs no such care: it gets null, 0 or false if it is missing. But in Kotlin it gets its
+ * default value, which can be any expression. A missing value class is rejected. So the parameters of such a constructor are always
+ * written, unless their own annotation says otherwise.
  */
 final class InitialValues extends BeanSerializerModifier {
     /** Stands for an initial value that cannot be found. No value equals it, so the field is always written. */
@@ -30,7 +33,8 @@ final class InitialValues extends BeanSerializerModifier {
             final BeanDescription description,
             final List<BeanPropertyWriter> fields) {
         final boolean hasBuilder = description.findPOJOBuilder() != null;
-        if (description.isRecordType() && !hasBuilder) {
+        final boolean needsAll = KotlinClasses.needsAllParameters(description.getBeanClass());
+        if (description.isRecordType() && !hasBuilder && !needsAll) {
             return fields;
         }
         final Set<String> parameters = description.findProperties().stream()
@@ -44,7 +48,9 @@ final class InitialValues extends BeanSerializerModifier {
                 .anyMatch(field -> field.getType().isContainerType() && !parameters.contains(field.getName()));
         // A subclass of the writer, such as the one for @JsonUnwrapped, writes no field of its own.
         fields.replaceAll(field -> field.getClass() != BeanPropertyWriter.class
-                        || (parameters.contains(field.getName()) && !needsParameters)
+                        || (parameters.contains(field.getName())
+                                && !needsParameters
+                                && (!needsAll || field.getAnnotation(JsonInclude.class) != null))
                 ? field
                 : new FieldWriter(field, field.getFullName(), initialValue(config, field, blank)));
         return fields;

@@ -1,25 +1,15 @@
 package io.balsa.typed.codecs;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.balsa.node.Library;
 import io.balsa.typed.Codec;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * Encodes objects as JSON, with Jackson. It accepts records and other classes with fields. Jackson's annotations work.
@@ -39,20 +29,15 @@ import java.util.List;
  *       these classes.
  *   <li>Objects may be nested up to 200 levels deep. Deeper nesting causes an error.
  *   <li>The codec uses all Jackson modules on the class path, such as {@code jackson-datatype-jsr310} for {@code java.time}.
+ *   <li>Kotlin classes need {@code jackson-module-kotlin}. If a constructor has required parameters, and also default values or value
+ *       classes, all its parameters are written. To leave out a new one whose default is null, annotate it with {@code @JsonInclude(NON_NULL)}.
  * </ul>
+ *
+ * <p>The codec needs Jackson 2, from 2.19 on. Otherwise, {@code of} throws an {@link IllegalStateException}.
  *
  * <p>Threading: immutable.
  */
 public final class JacksonCodec<T> implements Codec<T> {
-    /**
-     * Maximum depth of nested objects. Jackson needs more stack to read an object than to write it. So without a limit, a client could
-     * write a deeply nested command that stops all nodes with a {@link StackOverflowError}. Reading an object of the maximum depth needs at
-     * most a third of the usual stack size.
-     */
-    private static final int MOST_NESTED = 200;
-
-    private static final JsonMapper MAPPER = mapper();
-
     private final JavaType type;
     private final ObjectWriter writer;
     private final ObjectReader reader;
@@ -60,19 +45,19 @@ public final class JacksonCodec<T> implements Codec<T> {
 
     private JacksonCodec(final JavaType type) {
         this.type = type;
-        writer = MAPPER.writerFor(type);
-        reader = MAPPER.readerFor(type);
+        writer = JsonMapping.MAPPER.writerFor(type);
+        reader = JsonMapping.MAPPER.readerFor(type);
         check = new SpotCheck(type.toCanonical());
     }
 
     /** Returns a codec for a class, or for all classes of a sealed interface. */
     public static <T> JacksonCodec<T> of(final Class<T> type) {
-        return new JacksonCodec<>(MAPPER.constructType(type));
+        return new JacksonCodec<>(mapper().constructType(type));
     }
 
     /** Returns a codec for a generic type: {@code JacksonCodec.of(new TypeReference<TreeMap<String, Long>>() {})}. */
     public static <T> JacksonCodec<T> of(final TypeReference<T> type) {
-        return new JacksonCodec<>(MAPPER.constructType(type));
+        return new JacksonCodec<>(mapper().constructType(type));
     }
 
     @Override
@@ -81,64 +66,40 @@ public final class JacksonCodec<T> implements Codec<T> {
             final byte[] bytes = writer.writeValueAsBytes(value);
             check.onEncoded(this, value, bytes);
             return bytes;
-        } catch (final JsonProcessingException e) {
+        } catch (final IOException e) {
             throw new IllegalArgumentException("the object cannot be written as JSON: type=" + type.toCanonical(), e);
         }
     }
 
     @Override
     public T decode(final byte[] bytes) {
-        try {
-            return reader.readValue(bytes);
+        try (JsonParser json = reader.createParser(bytes)) {
+            final T value = reader.readValue(json);
+            // FAIL_ON_TRAILING_TOKENS would also fail the nested reads of a deserializer.
+            if (json.nextToken() != null) {
+                throw new IOException("more JSON follows the value: token=" + json.currentToken());
+            }
+            return value;
         } catch (final IOException e) {
             throw new IllegalArgumentException(
-                    "bytes are not JSON of this type: type=" + type.toCanonical() + ", length=" + bytes.length, e);
+                    "bytes are not JSON of this type: type=" + type.toCanonical() + ", length=" + bytes.length
+                            + KotlinClasses.advice(e),
+                    e);
         }
     }
 
-    /**
-     * Creates a factory with the same limits for reading and writing. By default, Jackson limits only reading. With that default, a node
-     * could write a snapshot that no node can load.
-     */
-    private static JsonFactory factory() {
-        return JsonFactory.builder()
-                .streamWriteConstraints(StreamWriteConstraints.builder()
-                        .maxNestingDepth(MOST_NESTED)
-                        .build())
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(MOST_NESTED)
-                        .maxNameLength(Integer.MAX_VALUE)
-                        .maxNumberLength(Integer.MAX_VALUE)
-                        .maxStringLength(Integer.MAX_VALUE)
-                        .build())
-                .build();
-    }
-
+    /** This class must load without Jackson 2, so that the checks can run. Spring Boot 4 brings only Jackson 3, in other packages. */
     private static JsonMapper mapper() {
-        final JsonMapper.Builder builder = JsonMapper.builder(factory())
-                .findAndAddModules()
-                .addModule(new SimpleModule("balsa").setSerializerModifier(new FixedOrder()))
-                .addModule(new SimpleModule("balsa-initial")
-                        .setSerializerModifier(new InitialValues())
-                        .setDeserializerModifier(new InitialCollections()))
-                .annotationIntrospector(new SealedTypes())
-                .visibility(PropertyAccessor.GETTER, Visibility.NONE)
-                .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
-                .visibility(PropertyAccessor.FIELD, Visibility.ANY)
-                .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-                .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_NULL, Include.ALWAYS));
-        for (final Class<?> primitive : List.of(
-                boolean.class, byte.class, short.class, char.class, int.class, long.class, float.class, double.class)) {
-            builder.withConfigOverride(
-                    primitive,
-                    field -> field.setInclude(JsonInclude.Value.construct(Include.NON_DEFAULT, Include.ALWAYS)));
+        final Library databind = jackson("databind");
+        if (!Library.hasClass(JacksonCodec.class.getClassLoader(), "com.fasterxml.jackson.databind.JavaType")) {
+            throw databind.refusal("none (Jackson 3 does not replace it, and both can be used together)");
         }
-        return builder.build();
+        databind.check(PackageVersion.VERSION.toString());
+        jackson("core").check(com.fasterxml.jackson.core.json.PackageVersion.VERSION.toString());
+        return JsonMapping.MAPPER;
+    }
+
+    private static Library jackson(final String part) {
+        return new Library("JacksonCodec", "com.fasterxml.jackson.core:jackson-" + part, JsonMapping.OLDEST_JACKSON);
     }
 }

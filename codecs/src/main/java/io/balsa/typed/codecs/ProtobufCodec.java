@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.balsa.node.Library;
 import io.balsa.typed.Codec;
 import java.io.IOException;
 
@@ -24,6 +25,12 @@ public final class ProtobufCodec<M extends MessageLite> implements Codec<M> {
 
     /** Returns a codec for a message: {@code ProtobufCodec.of(Transfer.parser())}. */
     public static <M extends MessageLite> ProtobufCodec<M> of(final Parser<M> parser) {
+        // Protobuf 3 does not tell its version, but 3.25 has added a class. The lite runtime has neither class.
+        final ClassLoader loader = Parser.class.getClassLoader();
+        if (Library.hasClass(loader, "com.google.protobuf.Message")
+                && !Library.hasClass(loader, "com.google.protobuf.MapFieldBuilder")) {
+            throw new Library("ProtobufCodec", "com.google.protobuf:protobuf-java", "3.25").refusal("an older version");
+        }
         return new ProtobufCodec<>(parser);
     }
 

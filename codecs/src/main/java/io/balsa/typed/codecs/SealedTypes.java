@@ -1,5 +1,6 @@
 package io.balsa.typed.codecs;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -7,6 +8,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,8 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes Jackson write the class name for each value of a sealed interface. Annotations that define type information take precedence. */
 final class SealedTypes extends JacksonAnnotationIntrospector {
-    private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.construct(
-            JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, "@type", null, false, null, null);
+    private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.from(
+                    ByName.class.getAnnotation(JsonTypeInfo.class))
+            .withDefaultImpl(null);
+
+    /** The factory methods for the same value differ between the versions of Jackson. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "@type")
+    private interface ByName {}
 
     @Override
     public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
@@ -38,6 +45,19 @@ final class SealedTypes extends JacksonAnnotationIntrospector {
                     + annotated.getRawType().getName() + "; give one of them another @JsonTypeName");
         }
         return subtypes;
+    }
+
+    /** The module for Kotlin lists the same subtypes again, without names. Jackson then asks here. */
+    @Override
+    public @Nullable String findTypeName(final AnnotatedClass annotated) {
+        final String annotation = super.findTypeName(annotated);
+        return annotation == null
+                        && KotlinClasses.isKotlin(annotated.getRawType())
+                        && !annotated.hasAnnotation(JsonSubTypes.class)
+                        && ClassUtil.findRawSuperTypes(annotated.getRawType(), null, false).stream()
+                                .anyMatch(Class::isSealed)
+                ? nameOf(annotated.getRawType())
+                : annotation;
     }
 
     private static Stream<Class<?>> permitted(final Class<?> type) {

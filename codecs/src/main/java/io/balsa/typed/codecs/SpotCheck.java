@@ -48,7 +48,7 @@ final class SpotCheck {
     private static <T> @Nullable String change(final Codec<T> codec, final T value, final byte[] bytes) {
         try {
             return RoundTrip.change(codec, value, bytes, true);
-        } catch (final RuntimeException | StackOverflowError e) {
+        } catch (final Exception | StackOverflowError e) {
             return "comparing throws " + e;
         }
     }

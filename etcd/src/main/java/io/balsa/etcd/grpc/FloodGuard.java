@@ -1,7 +1,7 @@
 package io.balsa.etcd.grpc;
 
-import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Limits the frames that make the server work, but bring no call closer to its answer (RFC 9113, section 10.5).
@@ -21,14 +21,14 @@ final class FloodGuard {
     /** A client that has waited this long for an answer may cancel its call for free. */
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Ticker clock;
+    private final NanoClock clock;
     private long credit = MAX_CREDIT;
     private long refilledNs;
 
     /** Each call that the server has ended allows one reset, because the client may have cancelled it at the same time. */
     private int lateResets;
 
-    FloodGuard(final Ticker clock) {
+    FloodGuard(final NanoClock clock) {
         this.clock = clock;
         refilledNs = clock.nanoTime();
     }

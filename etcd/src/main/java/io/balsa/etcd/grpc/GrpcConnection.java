@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
     final FrameWriter frames;
     final SendScheduler scheduler;
     final FloodGuard floods;
+    private final NanoClock clock;
     private final GrpcServer server;
     final Channel channel;
     private final DefaultHttp2FrameReader reader =
@@ -86,16 +88,17 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private boolean isStopping;
     private boolean hasEnded;
 
-    GrpcConnection(final GrpcServer server, final Channel channel) {
+    GrpcConnection(final GrpcServer server, final Channel channel, final NanoClock clock) {
+        this.clock = clock;
         this.server = server;
         this.channel = channel;
         frames = new FrameWriter(channel);
         scheduler = new SendScheduler(channel, frames);
-        floods = new FloodGuard(channel.eventLoop().ticker());
+        floods = new FloodGuard(clock);
     }
 
     long nanoTime() {
-        return channel.eventLoop().ticker().nanoTime();
+        return clock.nanoTime();
     }
 
     /** Runs a task on the thread of the connection, after all earlier tasks. */

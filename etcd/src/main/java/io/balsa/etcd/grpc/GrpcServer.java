@@ -7,6 +7,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.function.Function;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Serves gRPC on connections.
@@ -53,8 +54,13 @@ public final class GrpcServer {
 
     /** Serves a connection whose client has sent the preface of HTTP/2. The next bytes must be its first frame. */
     public void serve(final Channel channel) {
+        serve(channel, System::nanoTime);
+    }
+
+    /** Like {@link #serve(Channel)}, for a channel whose event loop has another clock. */
+    public void serve(final Channel channel, final NanoClock clock) {
         channels.add(channel);
-        channel.pipeline().addLast(new GrpcConnection(this, channel));
+        channel.pipeline().addLast(new GrpcConnection(this, channel, clock));
     }
 
     /**

@@ -41,11 +41,12 @@ final class GrpcServerTest implements GrpcStream.Listener {
         return this;
     });
     private Runnable reaction = () -> {};
+    private long nowNs;
 
     @BeforeEach
     void connect() {
         channel.freezeTime();
-        server.serve(channel);
+        server.serve(channel, () -> nowNs);
     }
 
     @AfterEach
@@ -136,10 +137,10 @@ final class GrpcServerTest implements GrpcStream.Listener {
         final GrpcStream stream = open("grpc-timeout", "2M");
         stream.expectLongWait();
 
-        channel.advanceTimeBy(119, TimeUnit.SECONDS);
+        advance(119, TimeUnit.SECONDS);
         channel.runPendingTasks();
         assertThat(stream.isCancelled()).isFalse();
-        channel.advanceTimeBy(1, TimeUnit.SECONDS);
+        advance(1, TimeUnit.SECONDS);
         channel.runPendingTasks();
 
         assertThat(stream.isCancelled()).isTrue();
@@ -194,7 +195,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
     void shouldNotExecuteACallAfterItsDeadline() throws Exception {
         final GrpcStream late = open("grpc-timeout", "5m");
         reaction = GrpcServerTest::throwError;
-        channel.advanceTimeBy(5, TimeUnit.MILLISECONDS);
+        advance(5, TimeUnit.MILLISECONDS);
 
         receive(DATA, Http2Flags.END_STREAM, late.id, new byte[5]);
 
@@ -408,9 +409,14 @@ final class GrpcServerTest implements GrpcStream.Listener {
         receive(Http2FrameTypes.RST_STREAM, 0, stream.id, new byte[4]);
     }
 
+    private void advance(final long time, final TimeUnit unit) {
+        nowNs += unit.toNanos(time);
+        channel.advanceTimeBy(time, unit);
+    }
+
     private void pass(final long timeMs) {
         channel.runPendingTasks();
-        channel.advanceTimeBy(timeMs, TimeUnit.MILLISECONDS);
+        advance(timeMs, TimeUnit.MILLISECONDS);
         channel.runPendingTasks();
         channel.runPendingTasks();
     }

@@ -3,6 +3,7 @@ package io.balsa.monitoring.micrometer;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.monitoring.TimeHistogram;
+import io.balsa.node.Library;
 import io.balsa.node.RaftNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -45,6 +46,8 @@ public final class NodeMeters implements MeterBinder, AutoCloseable {
 
     /** Creates the meters of a node. Call {@link #bindTo} to add them to a registry. */
     public NodeMeters(final RaftNode node) {
+        new Library("NodeMeters", "io.micrometer:micrometer-core", "1.13")
+                .check(Meter.class.getClassLoader(), "META-INF/micrometer-core.properties", "Implementation-Version");
         tags = Tags.of("node_id", Integer.toString(node.config().nodeId()));
         metrics = node.metrics();
     }
