@@ -194,7 +194,7 @@ public final class ArchiveBackup {
             }
             final ArchiveOwner owner = part.node().owner();
             return new ReplayedState(disk, replay, new StorageIdentity(owner.clusterId(), 1, owner.origin()), progress);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             replay.close();
             throw e;
         }

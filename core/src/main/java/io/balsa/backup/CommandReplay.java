@@ -78,7 +78,7 @@ public final class CommandReplay {
             source.accept(commands::execute);
             commands.closeSession();
             return new ReplayedState(disk, replay, new StorageIdentity(clusterId, 1, 1), progress);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             replay.close();
             throw e;
         }

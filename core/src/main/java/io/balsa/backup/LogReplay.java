@@ -58,7 +58,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 // A restored node replays none of these records, so they need not name a real node.
                 apply.keepOnDisk(
                         new DiskState(machine, disk, workFolder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
-            } catch (final RuntimeException e) {
+            } catch (final Throwable e) {
                 close();
                 throw e;
             }
@@ -77,7 +77,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
         try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
             replay.restore(reader);
             return replay;
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             replay.close();
             throw e;
         }

@@ -144,7 +144,7 @@ public final class OfflineBackup {
         try {
             apply(replay, Math.min(lastIndex, log.lastIndex()), lastMs);
             return new ReplayedState(disk, replay, best.identity(), progress);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             replay.close();
             throw e;
         }

@@ -6,6 +6,7 @@ import io.balsa.client.request.RequestPool;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -26,7 +27,10 @@ public final class BalsaClient implements AutoCloseable {
     private final RequestPump pump;
     private final RequestPool pool;
     private final Thread thread;
-    private final boolean ownsThread;
+    /** The client that has handed this one out; null if this client has its own thread. */
+    private final @Nullable GroupClient groups;
+
+    private final AtomicLong wrappers = new AtomicLong();
 
     private BalsaClient(final ClientConfig config, final boolean endsWithoutLeader) {
         this(
@@ -44,7 +48,7 @@ public final class BalsaClient implements AutoCloseable {
         pool = new RequestPool(config.retainedBytes() / config.maxOutstanding(), 2 * config.maxOutstanding());
         thread = new Thread(pump, "balsa-client");
         thread.setDaemon(true);
-        ownsThread = true;
+        groups = null;
     }
 
     /** Creates the client of one group, on the thread of a {@link GroupClient}. */
@@ -53,17 +57,22 @@ public final class BalsaClient implements AutoCloseable {
             final RequestPump pump,
             final NanoClock clock,
             final RequestPool pool,
-            final Thread thread) {
+            final Thread thread,
+            final GroupClient groups) {
         this.config = config;
         this.clock = clock;
         this.pump = pump;
         this.pool = pool;
         this.thread = thread;
-        ownsThread = false;
+        this.groups = groups;
     }
 
     boolean isClosed() {
         return pump.isClosed();
+    }
+
+    boolean tryHold() {
+        return pump.holders().tryHold();
     }
 
     /**
@@ -238,14 +247,43 @@ public final class BalsaClient implements AutoCloseable {
      * Closes the session and fails outstanding requests. Commands that were already sent fail with an
      * {@link IndeterminateOutcomeException}. The method waits until the client is closed. But it returns at once if it is called from code
      * that is chained to a future. The client's thread then closes the session in its next step.
+     *
+     * <p>All threads share the client of a group, so closing it fails no request; see {@link GroupClient#group}.
      */
     @Override
     public void close() {
-        pump.close();
-        if (ownsThread) {
+        pump.holders().dropHold();
+        end();
+    }
+
+    /**
+     * Registers an object that wraps this client. That object runs the result once, instead of {@link #close}. The last one closes this client.
+     *
+     * @hidden only {@code TypedClient} uses it
+     */
+    public Runnable addWrapper() {
+        wrappers.incrementAndGet();
+        return () -> {
+            pump.holders().dropHold();
+            if (wrappers.decrementAndGet() == 0) {
+                end();
+            }
+        };
+    }
+
+    private void end() {
+        if (groups == null) {
+            pump.close();
             join(thread);
-        } else if (thread.isAlive() && Thread.currentThread() != thread) {
-            pump.ended().join();
+            return;
+        }
+        final BalsaClient current = groups.find(config.groupId());
+        // Calls of this object may have opened a later session.
+        if (current != null && (current == this || !current.pump.holders().isHeld())) {
+            final CompletableFuture<?> decided = current.pump.release();
+            if (thread.isAlive() && Thread.currentThread() != thread) {
+                decided.join();
+            }
         }
     }
 
@@ -276,12 +314,11 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     private CompletableFuture<byte[]> submit(final FutureRequest request) {
-        if (mustNotWait()) {
-            pump.submitAtOnce(request);
-            return request.future();
-        }
+        final RequestPump target = beginSubmit();
         try {
-            if (!pump.submit(request)) {
+            if (mustNotWait()) {
+                target.submitAtOnce(request);
+            } else if (!target.submit(request)) {
                 request.fail(
                         ResponseStatus.NOT_LEADER,
                         new NoLeaderException("request not sent in time: the queue is full, " + "maxOutstanding="
@@ -292,6 +329,8 @@ public final class BalsaClient implements AutoCloseable {
             request.fail(
                     ResponseStatus.SHUTTING_DOWN,
                     new ClientException("request not sent, so it has no effect: the calling thread is interrupted"));
+        } finally {
+            endSubmit(target);
         }
         return request.future();
     }
@@ -305,11 +344,29 @@ public final class BalsaClient implements AutoCloseable {
             final ReplyHandler handler) {
         final CallbackRequest request = pool.take(length);
         request.begin(mode, buffer, offset, length, deadlineNs(), id, handler);
-        final boolean isTaken = pump.trySubmit(request, mustNotWait());
-        if (!isTaken) {
-            request.release();
+        final RequestPump target = beginSubmit();
+        try {
+            final boolean isTaken = target.trySubmit(request, mustNotWait());
+            if (!isTaken) {
+                request.release();
+            }
+            return isTaken;
+        } finally {
+            endSubmit(target);
         }
-        return isTaken;
+    }
+
+    /** Returns the pump for a request. If the session of a group has ended, that is the pump of its next session. */
+    private RequestPump beginSubmit() {
+        return groups == null || pump.holders().tryBeginSubmit()
+                ? pump
+                : groups.current(config.groupId()).beginSubmit();
+    }
+
+    private void endSubmit(final RequestPump target) {
+        if (groups != null) {
+            target.endSubmit();
+        }
     }
 
     /**

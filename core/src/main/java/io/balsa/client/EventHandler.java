@@ -7,8 +7,10 @@ import org.agrona.DirectBuffer;
  * continues to receive them after a new connection or a change of leader.
  *
  * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, and {@link BalsaClient} calls it on its own thread. The client
- * receives no replies until the method has returned. If the handler throws an exception, a {@link BalsaClient} stops. Ownership: buffers
- * are borrowed until the method returns.
+ * receives no replies until the method has returned. Ownership: buffers are borrowed until the method returns.
+ *
+ * <p>Errors: a {@link BalsaClient} logs what the handler throws, and continues. If {@link #onEvent} has thrown, it also reports that event to
+ * {@link #onEventsMissed}. A {@link PipelinedClient} passes the exception to the caller of {@code poll}.
  */
 public interface EventHandler {
     /**

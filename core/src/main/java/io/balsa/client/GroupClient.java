@@ -91,8 +91,11 @@ public final class GroupClient implements AutoCloseable {
     }
 
     /**
-     * Returns the client of a group, at once. Later calls return the same object and allocate nothing, until that object is closed. Closing it
-     * ends the session with this group only, and releases its memory.
+     * Returns the client of a group, at once. Later calls return the same object and allocate nothing, until its session ends.
+     *
+     * <p>Each thread may close the result, for example with a {@code try} block. That ends the session with this group only, and releases its
+     * memory. But the session stays until its requests are answered, and while another thread has got the client and has not closed it. No
+     * call fails because of a close: a later call opens a new session.
      *
      * <p>If no host has the group, its requests fail with an {@link UnknownGroupException}. The client waits for silent hosts for a
      * quarter of the request timeout. If it has last seen the group on one of them, requests time out with a {@link NoLeaderException}.
@@ -100,6 +103,22 @@ public final class GroupClient implements AutoCloseable {
      * @param groupId at least 0
      */
     public BalsaClient group(final int groupId) {
+        BalsaClient client;
+        do {
+            client = current(groupId);
+        } while (!client.tryHold());
+        return client;
+    }
+
+    @Nullable
+    BalsaClient find(final int groupId) {
+        synchronized (clients) {
+            return clients.get(groupId);
+        }
+    }
+
+    /** Like {@link #group}, but the caller does not become one of the {@link SessionHolders}. */
+    BalsaClient current(final int groupId) {
         synchronized (clients) {
             conditions.remove(groupId);
             final BalsaClient known = clients.get(groupId);
@@ -115,7 +134,7 @@ public final class GroupClient implements AutoCloseable {
     public BalsaClient groupWhile(final int groupId, final IntPredicate isNeeded) {
         synchronized (clients) {
             final boolean isKept = clients.containsKey(groupId) && !conditions.containsKey(groupId);
-            final BalsaClient client = group(groupId);
+            final BalsaClient client = current(groupId);
             if (!isKept && isNeeded.test(groupId)) {
                 conditions.put(groupId, isNeeded);
             }
@@ -136,7 +155,7 @@ public final class GroupClient implements AutoCloseable {
     private BalsaClient add(final int groupId) {
         final ClientConfig settings = new ClientConfig(config, groupId, events.apply(groupId));
         final RequestPump pump = pumps.add(settings, idle -> closeIfUnneeded(groupId, idle));
-        final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread);
+        final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread, this);
         clients.put(groupId, client);
         final CompletableFuture<Void> unused = pump.ended().thenRun(() -> {
             synchronized (clients) {

@@ -88,7 +88,7 @@ final class GroupPumps implements Runnable {
                 // Keep looping until the heap has room to fail all requests. Otherwise their callers would wait
                 // forever.
                 closed = true;
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 closed = true;
                 finish();
                 throw e;

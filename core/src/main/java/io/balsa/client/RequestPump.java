@@ -2,12 +2,14 @@ package io.balsa.client;
 
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestQueue;
+import java.lang.System.Logger.Level;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #trySubmit} and {@link #close}. Every request is completed, even after the thread has ended.
  */
 final class RequestPump implements Runnable, ReplyHandler {
+    private static final System.Logger LOGGER = System.getLogger(BalsaClient.class.getName());
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int KEPT_MAP_SLOTS = 128;
     private static final float MAP_LOAD = 0.6f;
@@ -42,6 +45,10 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     /** Whether the thread also serves other groups. A step then never waits, but sets {@link #dueNs}. */
     private final boolean isShared;
+
+    private final SessionHolders holders = new SessionHolders();
+    /** Completes after the next step. Null if no thread waits for that. */
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> nextStep = new AtomicReference<>();
 
     private long dueNs;
     /**
@@ -89,7 +96,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         isShared = wiring.isShared();
         this.config = config;
         this.clock = clock;
-        client = new PipelinedClient(config, this, clock, wiring);
+        client = new PipelinedClient(GuardedEvents.in(config), this, clock, wiring);
         bytes = new UnsafeBuffer(new byte[0]);
         commands = new Long2ObjectHashMap<>(isShared ? 0 : 2 * config.maxOutstanding(), MAP_LOAD);
         queries = new Long2ObjectHashMap<>(isShared ? 0 : 4 * config.maxOutstanding(), MAP_LOAD);
@@ -151,7 +158,31 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     boolean isClosed() {
-        return closed || end != null;
+        return closed || end != null || holders.hasEnded();
+    }
+
+    SessionHolders holders() {
+        return holders;
+    }
+
+    /** Ends what {@link SessionHolders#tryBeginSubmit} has begun. */
+    void endSubmit() {
+        holders.endSubmit();
+        if (holders.isReleased()) {
+            client.wakeup();
+        }
+    }
+
+    /**
+     * Ends a shared pump as soon as it has neither holders nor requests. The future completes when the pump has ended, or has found that it
+     * must continue for now.
+     */
+    CompletableFuture<?> release() {
+        final CompletableFuture<Boolean> decided = holders.tryRelease()
+                ? nextStep.updateAndGet(known -> known == null ? new CompletableFuture<>() : known)
+                : CompletableFuture.completedFuture(true);
+        client.wakeup();
+        return CompletableFuture.anyOf(decided, ended);
     }
 
     /** Returns the time of the next step on a shared thread, if no request or message arrives. */
@@ -159,15 +190,21 @@ final class RequestPump implements Runnable, ReplyHandler {
         return dueNs;
     }
 
-    /** Returns whether the client waits for neither answers nor events. Such a client need not look for a leader. */
+    /**
+     * Returns whether the client need not look for a leader. It must do so for answers and for events. After a close, it must also find out
+     * whether its group still exists.
+     */
     boolean isIdle() {
+        return hasNoRequests() && (client.isConnected() || (config.eventHandler() == null && !holders.wasClosed()));
+    }
+
+    private boolean hasNoRequests() {
         return commands.isEmpty()
                 && queries.isEmpty()
                 && again.isEmpty()
                 && newCommands.peek() == null
                 && newQueries.peek() == null
-                && newLocalQueries.peek() == null
-                && (config.eventHandler() == null || client.isConnected());
+                && newLocalQueries.peek() == null;
     }
 
     /** Releases the memory that a burst of requests has taken. */
@@ -202,14 +239,21 @@ final class RequestPump implements Runnable, ReplyHandler {
     boolean step() {
         try {
             if (!closed) {
+                final CompletableFuture<Boolean> awaited = nextStep.get() == null ? null : nextStep.getAndSet(null);
                 work();
-                return true;
+                if (!holders.isReleased() || !hasNoRequests() || !holders.tryEnd(this::hasNoRequests)) {
+                    if (awaited != null) {
+                        awaited.complete(true);
+                    }
+                    return true;
+                }
             }
             finish(new ClientException("client is closed: the request was not sent"));
         } catch (final ClientException e) {
             finish(e);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             finish(new ClientException("client failed: " + e, e));
+            LOGGER.log(Level.ERROR, "the client has stopped: groupId=" + config.groupId() + "; open a new one", e);
         }
         return false;
     }
@@ -227,6 +271,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                 throw e;
             }
             List.of(newCommands, newQueries, newLocalQueries).forEach(queue -> failForUnknownGroup(queue, e));
+            holders.onGroupUnknown();
         } catch (final ConnectionRefusedException e) {
             if (!connected.isDone()) {
                 throw e;

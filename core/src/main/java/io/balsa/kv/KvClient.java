@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvChanges;
@@ -19,8 +20,11 @@ import io.balsa.kv.protocol.KvUserSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -40,15 +44,19 @@ public final class KvClient implements AutoCloseable {
     /** Maximum number of attempts to read a value in several parts. An attempt fails if the value changes between two parts. */
     private static final int MOST_ATTEMPTS = 100;
 
-    private final UnaryOperator<byte[]> commands;
+    /** Sends commands, also for the clients that are derived from this one. */
+    private final UnaryOperator<byte[]> writer;
     /** Returns the function that sends queries in a given mode. */
     private final Function<ReadMode, UnaryOperator<byte[]>> readers;
 
     private final ReadMode mode;
+    private final UnaryOperator<byte[]> commands;
     private final UnaryOperator<byte[]> queries;
     private final KvConnection connection;
-    /** The client from which all logins start; this one if it has no login. */
+    /** The client that has opened the connection. All logins start from it. */
     private final KvClient withoutLogin;
+
+    private volatile boolean isReleased;
 
     KvClient(
             final UnaryOperator<byte[]> commands, final UnaryOperator<byte[]> queries, final AutoCloseable connection) {
@@ -70,16 +78,17 @@ public final class KvClient implements AutoCloseable {
             final KvConnection connection,
             final @Nullable KvClient withoutLogin) {
         this.withoutLogin = withoutLogin == null ? this : withoutLogin;
-        this.commands = commands;
+        writer = commands;
+        this.commands = request -> use(() -> commands.apply(request));
         this.readers = readers;
         this.mode = mode;
-        queries = readers.apply(mode);
+        queries = reader(mode);
         this.connection = connection;
     }
 
     /** Finds the leader and opens a session, as {@link BalsaClient#connect} does. */
     public static KvClient connect(final ClientConfig config) {
-        return over(BalsaClient.connect(config));
+        return over(BalsaClient.connect(config), config);
     }
 
     /**
@@ -93,23 +102,25 @@ public final class KvClient implements AutoCloseable {
 
     /** Creates a client without waiting for a leader; see {@link BalsaClient#open}. */
     public static KvClient open(final ClientConfig config) {
-        return over(BalsaClient.open(config));
+        return over(BalsaClient.open(config), config);
     }
 
-    private static KvClient over(final BalsaClient client) {
+    private static KvClient over(final BalsaClient first, final ClientConfig config) {
+        final AtomicReference<BalsaClient> current = new AtomicReference<>(first);
+        final Supplier<BalsaClient> client = () -> Objects.requireNonNull(current.get());
         return new KvClient(
-                client::command,
-                mode -> query -> client.query(query, mode),
+                command -> client.get().command(command),
+                mode -> query -> client.get().query(query, mode),
                 ReadMode.LINEARIZABLE,
-                new KvConnection(client));
+                new KvConnection(() -> client.get().close(), () -> current.set(BalsaClient.open(config))));
     }
 
     /**
      * Returns a client with a different read mode: for example, {@code client.reading(ReadMode.LOCAL).get(key)}. The new client shares the
-     * connection of this client, so closing either one closes both.
+     * connection of this client; see {@link #close}.
      */
     public KvClient reading(final ReadMode newMode) {
-        return new KvClient(commands, readers, newMode, connection, withoutLogin);
+        return new KvClient(writer, readers, newMode, connection, withoutLogin);
     }
 
     /**
@@ -369,19 +380,23 @@ public final class KvClient implements AutoCloseable {
      */
     public KvWatch watch(final KvRange range, final long fromRevision, final KvWatcher watcher) {
         startHistory();
-        return connection.hub(readers).watch(range, fromRevision, true, watcher);
+        return startWatch(range, fromRevision, watcher);
     }
 
     /** Watches a range of keys from now on. */
     public KvWatch watch(final KvRange range, final KvWatcher watcher) {
-        return connection.hub(readers).watch(range, startHistory() + 1, true, watcher);
+        return startWatch(range, startHistory() + 1, watcher);
+    }
+
+    private KvWatch startWatch(final KvRange range, final long fromRevision, final KvWatcher watcher) {
+        return use(() -> connection.watch(this, readers, hub -> hub.watch(range, fromRevision, true, watcher)));
     }
 
     /** Turns on the store's history if it is off. Returns the newest revision. All changes after that revision are kept. */
     private long startHistory() {
         // The read must be linearizable. A node that is behind may not know yet that history is on. This client would
         // then overwrite the existing limits.
-        final KvState state = reading(ReadMode.LINEARIZABLE).state();
+        final KvState state = use(reading(ReadMode.LINEARIZABLE)::state);
         if (state.limits().keepSomething()) {
             return state.revision();
         }
@@ -462,14 +477,16 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Logs a user in. The returned client sends all requests with the rights of this user. It shares the connection of this client, so
-     * closing either one closes both.
+     * Logs a user in. The returned client sends all requests with the rights of this user. It shares the connection of this client; see
+     * {@link #close}.
      *
      * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
      */
     public KvClient login(final String name, final String password) {
-        final KvUserSession session = new KvUserSession(
-                withoutLogin.commands, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password);
+        final KvUserSession session = connection.use(
+                false,
+                () -> new KvUserSession(
+                        withoutLogin.writer, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password));
         return new KvClient(
                 session.commands(),
                 any -> session.reader(withoutLogin.readers.apply(any)),
@@ -485,18 +502,39 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
      */
     public byte[] credentials(final String name, final String password) {
-        return KvLogin.token(withoutLogin.commands, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password);
+        return use(() ->
+                KvLogin.token(withoutLogin.writer, withoutLogin.readers.apply(ReadMode.LINEARIZABLE), name, password));
     }
 
     /** Returns an object to read and change users and roles. */
     public KvUsers users() {
-        return new KvUsers(commands, readers.apply(ReadMode.LINEARIZABLE));
+        return new KvUsers(commands, reader(ReadMode.LINEARIZABLE));
     }
 
-    /** Ends all watches and closes the session. */
+    /**
+     * Ends the watches of this client, and rejects its later calls. For a client from {@link #reading} or {@link #login}, all other clients continue.
+     * Closing the client from {@link #open} or {@link #connect} closes the session, and all clients that share it.
+     */
     @Override
     public void close() {
-        connection.close();
+        if (withoutLogin == this) {
+            connection.close();
+        } else {
+            isReleased = true;
+            connection.release(this);
+        }
+    }
+
+    private UnaryOperator<byte[]> reader(final ReadMode wanted) {
+        final UnaryOperator<byte[]> reader = readers.apply(wanted);
+        return request -> use(() -> reader.apply(request));
+    }
+
+    private <T> T use(final Supplier<T> call) {
+        if (isReleased) {
+            throw new ClientException("client is closed: the request was not sent");
+        }
+        return connection.use(withoutLogin == this, call);
     }
 
     /** Reads an entry that was too large for the response of a scan. Adds nothing if the key was deleted after the scan. */

@@ -3,13 +3,20 @@ package io.balsa.kv;
 import io.balsa.client.ReadMode;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * The connection and the watch threads of a client. They are shared with each client that {@code KvClient.reading} or
  * {@code KvClient.login} returns.
+ *
+ * <p>Closing the first client closes the connection for good. But in {@code KvClient.open(...).login(...)}, the caller can only close the
+ * derived client. So that also disconnects, if nothing else seems to use the connection. If a call follows after all, it connects again.
  *
  * <p>Threading: any thread.
  */
@@ -26,13 +33,72 @@ final class KvConnection implements AutoCloseable {
     /** One hub for each user, because each user may have different read permissions. */
     private final Map<Function<ReadMode, UnaryOperator<byte[]>>, KvWatchHub> hubs = new HashMap<>();
 
+    /** The client that has started each watch. A hub refers to its watches only until they end. */
+    private final Map<KvWatch, KvClient> watches = new WeakHashMap<>();
+
+    private final Runnable reconnect;
+    private int runningCalls;
+    /** Whether only {@link #close} may disconnect. */
+    private boolean isKept;
+
+    private boolean mustReconnect;
+
     KvConnection(final AutoCloseable connection) {
-        this.connection = connection;
+        this(connection, () -> {});
     }
 
-    /** Returns the hub that serves all watches of one user. {@code readers} returns the user's query function for each read mode. */
-    synchronized KvWatchHub hub(final Function<ReadMode, UnaryOperator<byte[]>> readers) {
-        return hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(RECENT), MOST_PAUSE_MS));
+    /** @param reconnect makes the closed connection usable again; must not block */
+    KvConnection(final AutoCloseable connection, final Runnable reconnect) {
+        this.connection = connection;
+        this.reconnect = reconnect;
+    }
+
+    /** Runs a call that needs the connection. */
+    <T> T use(final boolean isFirstClient, final Supplier<T> call) {
+        synchronized (this) {
+            isKept |= isFirstClient || mustReconnect;
+            if (mustReconnect) {
+                reconnect.run();
+                mustReconnect = false;
+            }
+            runningCalls++;
+        }
+        try {
+            return call.get();
+        } finally {
+            synchronized (this) {
+                runningCalls--;
+            }
+        }
+    }
+
+    /** Starts a watch in the hub of its user. {@code readers} returns the user's query function for each read mode. */
+    synchronized KvWatch watch(
+            final KvClient client,
+            final Function<ReadMode, UnaryOperator<byte[]>> readers,
+            final Function<KvWatchHub, KvWatch> start) {
+        final KvWatch watch =
+                start.apply(hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(RECENT), MOST_PAUSE_MS)));
+        watches.put(watch, client);
+        return watch;
+    }
+
+    /** Ends the watches of a derived client, and releases what no other client uses. */
+    synchronized void release(final KvClient derived) {
+        final Set<KvWatchHub> unused = new HashSet<>(hubs.values());
+        watches.forEach((watch, client) -> {
+            if (client == derived) {
+                watch.close();
+            } else if (!watch.isClosed()) {
+                unused.remove(watch.hub());
+            }
+        });
+        unused.forEach(KvWatchHub::close);
+        hubs.values().removeAll(unused);
+        if (!isKept && runningCalls == 0 && hubs.isEmpty()) {
+            mustReconnect = true;
+            disconnect();
+        }
     }
 
     /** Ends all watches and closes the connection. */
@@ -40,7 +106,13 @@ final class KvConnection implements AutoCloseable {
     public void close() {
         synchronized (this) {
             hubs.values().forEach(KvWatchHub::close);
+            isKept = true;
+            mustReconnect = false;
         }
+        disconnect();
+    }
+
+    private void disconnect() {
         try {
             connection.close();
         } catch (final RuntimeException e) {

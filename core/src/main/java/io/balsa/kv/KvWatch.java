@@ -1,5 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.monitoring.Callbacks;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class KvWatch implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger("io.balsa.kv");
+
     private final KvWatchHub hub;
     private final KvRange range;
     private final boolean withPrevious;
@@ -29,6 +33,8 @@ public final class KvWatch implements AutoCloseable {
      * the store compacts after that start. Owned by the hub.
      */
     boolean hasStarted;
+
+    private boolean lackedMemory;
 
     KvWatch(
             final KvWatchHub hub,
@@ -74,8 +80,35 @@ public final class KvWatch implements AutoCloseable {
         return withPrevious;
     }
 
-    KvWatcher watcher() {
-        return watcher;
+    /** Calls the watcher and returns its answer. If the watcher throws, only this watch ends, and the answer is false. */
+    boolean ask(final Predicate<KvWatcher> call) {
+        try {
+            final boolean answer = call.test(watcher);
+            lackedMemory = false;
+            return answer;
+        } catch (final Throwable e) {
+            if (e instanceof OutOfMemoryError && !lackedMemory && !isClosed) {
+                // Other threads may have filled the heap, so the hub tries once more.
+                lackedMemory = true;
+                throw e;
+            }
+            fail(e);
+            return false;
+        }
+    }
+
+    private void fail(final Throwable thrown) {
+        close();
+        Callbacks.report(LOG, "a watcher", "revision=" + revision() + "; its watch has ended", thrown);
+        try {
+            watcher.onFailed(thrown);
+        } catch (final Throwable e) {
+            Callbacks.report(LOG, "a watcher", "method=onFailed", e);
+        }
+    }
+
+    KvWatchHub hub() {
+        return hub;
     }
 
     boolean isClosed() {

@@ -147,6 +147,8 @@ public final class KvWatchHub implements AutoCloseable {
             for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                 task.run();
             }
+            // A watcher may have set the interrupt flag, which would fail all further queries.
+            Thread.interrupted();
             hasWatches = !current.isEmpty() || !behind.isEmpty();
             try {
                 final boolean hasWorked = follow() | catchUp();
@@ -154,7 +156,7 @@ public final class KvWatchHub implements AutoCloseable {
                 if (!hasWorked && tasks.isEmpty()) {
                     LockSupport.parkNanos(pauseNs);
                 }
-            } catch (final RuntimeException | OutOfMemoryError e) {
+            } catch (final Exception | OutOfMemoryError e) {
                 // A revision with many changes may not fit into the free heap now. The thread must not end, because all
                 // watches would then stop silently.
                 LOG.log(System.Logger.Level.DEBUG, "changes cannot be read now; trying again", e);
@@ -217,7 +219,7 @@ public final class KvWatchHub implements AutoCloseable {
         }
         boolean hasWorked = false;
         for (final List<KvWatch> watches : positions.values()) {
-            watches.forEach(watch -> watch.isPaused = !watch.watcher().isReady());
+            watches.forEach(watch -> watch.isPaused = !watch.ask(KvWatcher::isReady));
             watches.removeIf(watch -> watch.isPaused);
             try {
                 hasWorked |= !watches.isEmpty() && catchUp(watches);
@@ -242,7 +244,10 @@ public final class KvWatchHub implements AutoCloseable {
             for (final KvWatch watch : watches) {
                 behind.remove(watch);
                 watch.end();
-                watch.watcher().onCompacted(e.revision());
+                watch.ask(watcher -> {
+                    watcher.onCompacted(e.revision());
+                    return true;
+                });
             }
             return true;
         }
@@ -278,13 +283,8 @@ public final class KvWatchHub implements AutoCloseable {
         final long first = watch.nextRevision();
         final List<KvChange> missing =
                 changes.stream().filter(change -> change.revision() >= first).toList();
-        try {
-            if (!missing.isEmpty() && !watch.isClosed() && !watch.watcher().onChanges(missing, next - 1)) {
-                return false;
-            }
-        } catch (final RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "a watcher threw an exception; its watch has ended", e);
-            watch.close();
+        if (!missing.isEmpty() && !watch.isClosed() && !watch.ask(watcher -> watcher.onChanges(missing, next - 1))) {
+            return false;
         }
         watch.nextRevision(Math.max(first, next));
         return true;

@@ -21,6 +21,12 @@ public interface KvWatcher {
     void onCompacted(long oldestRevision);
 
     /**
+     * Called after another method of this watcher has thrown. The exception is logged, and the watch has ended. To continue, start a new
+     * watch after {@link KvWatch#revision}. The default does nothing.
+     */
+    default void onFailed(final Throwable thrown) {}
+
+    /**
      * Returns whether the watcher would accept changes now. If the watcher is behind and not ready, the hub reads no changes for it until
      * {@link KvWatch#resume}. This avoids queries for changes that a busy watcher would refuse.
      */

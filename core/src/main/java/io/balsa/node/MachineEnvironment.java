@@ -92,7 +92,7 @@ class MachineEnvironment implements Environment {
             BufferAccess.check();
             checkMemory(config, StateMemory.machineBytes());
             return new MachineEnvironment(config.tls());
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             CloseHelper.quietClose(stateMachine);
             throw e;
         }

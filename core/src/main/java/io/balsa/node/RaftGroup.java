@@ -67,7 +67,8 @@ public final class RaftGroup {
 
     /**
      * Returns the client behind {@link #submit}, which also offers calls that block, and calls without allocation. It follows the group to other
-     * hosts, even after a removal from this one. It is closed with the host. Closing it earlier releases its session and its memory.
+     * hosts, even after a removal from this one. It is closed with the host. Closing it earlier releases its session and its memory, and
+     * fails no call of another thread; see {@link io.balsa.client.GroupClient#group}.
      */
     public BalsaClient client() {
         return host.clientOf(id);

@@ -55,7 +55,7 @@ public final class RoundTrip {
         final T decoded;
         try {
             decoded = codec.decode(bytes);
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             return "decoding throws " + e;
         }
         return within("value", new RoundTrip(comparesSorting, bytes.length).compare(value, decoded));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import io.balsa.testing.Background;
 import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -202,8 +203,39 @@ class GroupClientTest {
         hosts.await(commands(1, 1, 10));
 
         assertThat(hosts.place(0, 1, 1, 2, 3).lastSequence).isZero();
-        assertThat(closed.commandAsync(new byte[1])).isCompletedExceptionally();
+        assertThat(closed.isClosed()).isTrue();
+        hosts.await(closed.commandAsync(new byte[1]));
         hosts.await(commands(0, 1, 10));
+        assertThat(hosts.place(0, 1, 1, 2, 3).lastSequence)
+                .as("commands of the next session")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void shouldAnswerOpenRequestsBeforeTheSessionEnds() {
+        hosts.place(1, 1, 1);
+        final CompletableFuture<Void> open = commands(1, 10, 10);
+        final BalsaClient client = hosts.client.group(1);
+
+        client.close();
+
+        hosts.await(open);
+        hosts.step();
+        assertThat(client.isClosed()).isTrue();
+    }
+
+    @Test
+    void shouldKeepASessionThatAnotherThreadHoldsUntilItsGroupIsGone() {
+        useGroups(1);
+        final BalsaClient client = hosts.client.group(0);
+
+        Background.run(() -> hosts.client.group(0).close()).join();
+        hosts.runFor(Duration.ofSeconds(6));
+        assertThat(client.isClosed()).isFalse();
+
+        hosts.place(0, 0);
+        hosts.runFor(Duration.ofSeconds(6));
+        assertThat(client.isClosed()).isTrue();
     }
 
     @Test

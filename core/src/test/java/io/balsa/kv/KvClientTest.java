@@ -9,6 +9,7 @@ import io.balsa.kv.protocol.KvResponseLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,18 @@ class KvClientTest {
     void close() {
         client.close();
         kv.close();
+    }
+
+    @Test
+    void shouldDisconnectWhenOnlyADerivedClientWasUsedAndIsClosed() {
+        final AtomicBoolean isClosed = new AtomicBoolean();
+
+        try (KvClient only =
+                new KvClient(this::command, this::query, () -> isClosed.set(true)).reading(ReadMode.LOCAL)) {
+            only.get(bytes("a"));
+        }
+
+        assertThat(isClosed).isTrue();
     }
 
     @Test

@@ -328,7 +328,7 @@ class KvWatchHubTest {
         }
     }
 
-    /** Clients that were created from each other are closed together. */
+    /** The first client also closes the clients that are derived from it. */
     @Test
     void shouldEndAllWatchesWhenOneOfSeveralClientsIsClosed() throws InterruptedException {
         final KvHarness kv = new KvHarness();

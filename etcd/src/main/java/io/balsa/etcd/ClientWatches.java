@@ -202,6 +202,11 @@ final class ClientWatches implements AutoCloseable {
         }
 
         @Override
+        public void onFailed(final Throwable thrown) {
+            watcher.onRefused(EtcdError.statusOf(thrown));
+        }
+
+        @Override
         public boolean isReady() {
             return watcher.isReady();
         }

@@ -58,7 +58,7 @@ final class DatabaseOptions implements AutoCloseable {
         try {
             changes.accept(options);
             options.refuseUnsafe(isShared);
-        } catch (final RuntimeException e) {
+        } catch (final Throwable e) {
             close();
             throw e;
         }

@@ -59,7 +59,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
             int nodeId,
             boolean isPrevious,
             long snapshotIndex,
-            @Nullable RuntimeException failure,
+            @Nullable Exception failure,
             byte[] result,
             long before,
             long hash,
@@ -223,10 +223,10 @@ final class Replicas<C, Q, R> implements AutoCloseable {
             return;
         }
         R expected = null;
-        RuntimeException failure = null;
+        Exception failure = null;
         try {
             expected = model.apply(command, timeMs);
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             failure = e;
         }
         final boolean isExpected = failure == null
@@ -265,7 +265,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
                         : ", after it loaded a snapshot of the state at index " + result.snapshotIndex);
     }
 
-    private static String text(final RuntimeException failure) {
+    private static String text(final Exception failure) {
         return failure instanceof CommandRejectedException ? "rejected: " + failure.getMessage() : "throws " + failure;
     }
 

@@ -141,7 +141,7 @@ class ServiceMachine implements SessionStateMachine {
         replicas.check();
         try {
             call.run();
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             throw replicas.fail(what + " throws " + e + ": id=" + id, e);
         }
     }
@@ -167,7 +167,7 @@ class ServiceMachine implements SessionStateMachine {
         final boolean isCompared = replicas.isCompared(index);
         final long before = isCompared ? hash() : 0;
         final long allBefore = before + events.hash() + timers.hash();
-        RuntimeException failure = null;
+        Exception failure = null;
         byte[] result = {};
         try {
             response.length(0);
@@ -183,7 +183,7 @@ class ServiceMachine implements SessionStateMachine {
             failure = e;
         } catch (final ApplyException | Error e) {
             throw replicas.fail("a command stops the node with " + e + ": " + replicas.textAt(index), e);
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             failure = e;
         }
         final long hash = isCompared ? hash() : 0;
@@ -210,7 +210,7 @@ class ServiceMachine implements SessionStateMachine {
         final long before = hash();
         try {
             requests.query(new UnsafeBuffer(query), 0, query.length, response);
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             // Not a failure of the run: a real node would send the error to the client and continue.
         }
         if (hash() != before) {
@@ -229,7 +229,7 @@ class ServiceMachine implements SessionStateMachine {
         final StateSnapshot state;
         try {
             state = machine.beginSnapshot();
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             throw replicas.fail("a snapshot throws " + e + ", appliedIndex=" + appliedIndex, e);
         }
         if (state == null) {
@@ -246,7 +246,7 @@ class ServiceMachine implements SessionStateMachine {
             machine.loadSnapshot(source);
         } catch (final StorageException e) {
             throw e;
-        } catch (final RuntimeException e) {
+        } catch (final Exception e) {
             final String problem = " throws " + e + ", appliedIndex=" + appliedIndex;
             if (isOfPrevious == isPrevious) {
                 throw replicas.fail("loading a snapshot" + problem, e);

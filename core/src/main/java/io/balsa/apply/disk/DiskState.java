@@ -21,6 +21,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +85,7 @@ public final class DiskState {
         } catch (final StorageException e) {
             // Its message already says what to do.
             throw e;
-        } catch (final IOException | RuntimeException e) {
+        } catch (final Exception e) {
             throw unreadable(e);
         }
     }
@@ -312,7 +313,7 @@ public final class DiskState {
         public synchronized long step() throws IOException {
             try {
                 return unfinished == null ? 0 : unfinished.step();
-            } catch (final IOException | RuntimeException e) {
+            } catch (final Exception e) {
                 unfinished = null;
                 throw e;
             }
@@ -323,7 +324,7 @@ public final class DiskState {
                 if (unfinished != null) {
                     unfinished.finish();
                 }
-            } catch (final IOException | RuntimeException e) {
+            } catch (final Exception e) {
                 failure = e;
             }
             unfinished = null;
@@ -343,10 +344,8 @@ public final class DiskState {
         @Override
         public synchronized void finish() throws IOException {
             run();
-            if (failure instanceof IOException e) {
-                throw e;
-            } else if (failure instanceof RuntimeException e) {
-                throw e;
+            if (failure != null) {
+                LangUtil.rethrowUnchecked(failure);
             }
         }
     }

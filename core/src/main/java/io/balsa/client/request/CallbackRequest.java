@@ -5,7 +5,7 @@ import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
-import java.lang.System.Logger.Level;
+import io.balsa.monitoring.Callbacks;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -115,7 +115,7 @@ public final class CallbackRequest extends Request {
                 caller.onCommandReply(id, status, buffer, offset, bodyLength);
             }
         } catch (final Throwable e) {
-            LOGGER.log(Level.ERROR, "a reply handler threw an exception: id=" + id + ", status=" + status, e);
+            Callbacks.report(LOGGER, "a reply handler", "id=" + id + ", status=" + status, e);
         }
     }
 }

@@ -63,7 +63,7 @@ public final class DutyCycle implements Agent {
             workCount = cycle();
             pace.endCycle(workCount);
             return workCount;
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             throw new AgentTerminationException(e);
         } finally {
             chores.leave(workCount);

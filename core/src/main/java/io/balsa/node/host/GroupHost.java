@@ -81,7 +81,7 @@ public final class GroupHost {
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             resources.abandon();
             throw e;
         }

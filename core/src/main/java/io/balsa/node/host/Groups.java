@@ -7,6 +7,7 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.events.NodeEvents;
@@ -161,7 +162,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             createMachine(group);
             lastSteps.add(start(
                     group, storage, openFolder(group, storage, storage.log().baseIndex()), null));
-        } catch (final RuntimeException e) {
+        } catch (final VirtualMachineError e) {
+            throw e;
+        } catch (final Throwable e) {
             report(group, e);
         }
     }
@@ -267,7 +270,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
      */
     CompletableFuture<Void> add(
             final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
-        return CompletableFuture.runAsync(() -> createMachine(group), worker)
+        return CompletableFuture.runAsync(
+                        () -> reporting("the factory of state machines", group, () -> createMachine(group)), worker)
                 .thenComposeAsync(
                         none -> {
                             if (!group.loop.log().contains(group.id)) {
@@ -476,7 +480,21 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     private void deleteMachine(final HostedGroup group) {
-        CloseHelper.closeAll(group::deleteState, () -> closeMachine(group));
+        reporting(
+                "the state machine of a removed replica",
+                group,
+                () -> CloseHelper.closeAll(group::deleteState, () -> closeMachine(group)));
+    }
+
+    /** Also logs the exception, because no caller waits for an operation that a split or another host has begun. */
+    private void reporting(final String callback, final HostedGroup group, final Runnable call) {
+        try {
+            call.run();
+        } catch (final Throwable e) {
+            Callbacks.report(
+                    System.getLogger("io.balsa.node"), callback, "nodeId=" + nodeId + ", groupId=" + group.id, e);
+            throw e;
+        }
     }
 
     private void closeMachine(final HostedGroup group) {

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.apply.ApplyThread;
 import io.balsa.log.SyncPolicy;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
@@ -342,6 +343,13 @@ public final class HostRunner implements AutoCloseable {
         if (reason != null) {
             try {
                 fatalErrors.onFatalError(config.nodeId(), reason);
+            } catch (final Throwable e) {
+                FatalErrorPolicy.log().onFatalError(config.nodeId(), reason);
+                if (invokedAgents != null) {
+                    throw e;
+                }
+                Callbacks.report(
+                        System.getLogger("io.balsa.node"), "the fatal error policy", "nodeId=" + config.nodeId(), e);
             } finally {
                 if (!closing) {
                     stopped.countDown();

@@ -110,7 +110,7 @@ final class Replicas implements ReplicaTable {
                 if (slot.isRunning()) {
                     action.accept(slot.replica());
                 }
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }
@@ -170,7 +170,7 @@ final class Replicas implements ReplicaTable {
                 if (slot.isRunning()) {
                     work += slot.replica().takeInApplied();
                 }
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }
@@ -184,7 +184,7 @@ final class Replicas implements ReplicaTable {
             final Slot slot = ready.get(submitted);
             try {
                 work += slot.isRunning() ? note(slot, clients.submit(slot, nowNs)) : 0;
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }
@@ -208,7 +208,7 @@ final class Replicas implements ReplicaTable {
             }
             try {
                 slot.replica().tick(nowNs, missedTicks);
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }
@@ -220,7 +220,7 @@ final class Replicas implements ReplicaTable {
             final Slot slot = ready.get(i);
             try {
                 work += slot.isRunning() ? note(slot, slot.replica().drain(nowNs)) : 0;
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }
@@ -240,7 +240,7 @@ final class Replicas implements ReplicaTable {
             final int before = work;
             try {
                 work += slot.isRunning() ? note(slot, slot.replica().apply()) : 0;
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
             if (work > before && applied < submitted && clock.nanoTime() - startNs > limitNs) {
@@ -266,7 +266,7 @@ final class Replicas implements ReplicaTable {
                     slot.replica().parts().status().update(sync);
                     planNextTurn(slot, nowNs, i < applied);
                 }
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 fail(slot, e);
             }
         }

@@ -96,7 +96,7 @@ public final class SoleGroup {
             final NodePages pages = new NodePages(
                     config, published, blocked, parts.apply()::unansweredTicks, loop.dutyCycle()::stopReason, metrics);
             resources.add(environment.openMonitoringPort(config, pages.all()));
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             resources.abandon();
             throw e;
         }

@@ -132,7 +132,7 @@ public final class ReplicaParts {
                     host.replies(),
                     schedule()::wakeUp);
             states = new StateComparison(config, host.clock(), raft, apply, counters);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             apply.closeTimers();
             throw e;
         }

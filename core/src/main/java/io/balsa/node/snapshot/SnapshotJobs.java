@@ -252,7 +252,7 @@ final class SnapshotJobs {
         }
         try {
             return job.getAsInt();
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             if (!thread.hasGroups) {
                 throw e;
             }

@@ -5,12 +5,12 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.network.Feature;
 import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.Features;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -165,7 +165,7 @@ public final class LeadershipNotice {
             try {
                 method.run();
             } catch (final Throwable e) {
-                LOGGER.log(Level.ERROR, "a leadership listener threw an exception", e);
+                Callbacks.report(LOGGER, "a leadership listener", "term=" + term + "; the node continues", e);
             } finally {
                 mark.end();
             }

@@ -185,7 +185,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         for (final ReplicaLinks replica : List.copyOf(replicas.values())) {
             try {
                 replica.end(peerId);
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 replica.owner.fail(e);
             }
         }
@@ -222,7 +222,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             return isLinked
                     ? replica.handler.onFrame(from, buffer, offset, length)
                     : onUnlinked(replica, from, buffer, offset, length);
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             replica.owner.fail(e);
             return true;
         }
