@@ -105,6 +105,7 @@ install_missing() {
     command -v sshd >/dev/null || { install libwrap0 && unpack openssh-server; } || echo "no sshd: runs on other hosts are not tested"
   fi
   command -v promtool >/dev/null || unpack prometheus || echo "no promtool: the alerts are not tested"
+  command -v jq >/dev/null || install jq || echo "no jq: the comments of the GitHub action are not tested"
   command -v gradle >/dev/null || from_conda gradle || echo "no Gradle: comparisons of Gradle projects are not tested"
   find_jdk
   find_maven
