@@ -12,6 +12,7 @@ import io.balsa.client.RequestRejectedException;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.Folders;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvEntry;
@@ -149,6 +150,12 @@ class BackupProgramTest {
             Spin.until(() -> !network.linesWith("different starts of the cluster: node=3")
                     .isEmpty());
             assertThat(nodes.node(3).status().leaderId()).isZero();
+        }
+
+        Folders.delete(new FileDisk(), InProcessNodes.dataDirectory(target(), 3));
+        try (InProcessNodes nodes = new InProcessNodes(target(), NEW_CLUSTER, 3)) {
+            final long written = nodes.node(1).status().lastIndex();
+            Spin.until(() -> nodes.node(3).status().appliedIndex() >= Math.max(1, written));
         }
     }
 
