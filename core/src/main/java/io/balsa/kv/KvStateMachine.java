@@ -362,7 +362,7 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * {@inheritDoc} This hash covers the revisions, the number of keys and their versions. It does not cover the bytes of keys and values.
+     * {@inheritDoc} This hash covers the revisions, the number of keys, their versions, and a changing sample of keys and values.
      * Any change to how this hash is computed needs a higher {@link KvRequestLayout#COMMAND_VERSION}.
      */
     @Override

@@ -35,6 +35,7 @@ public final class RevisionStore implements AutoCloseable {
 
     private final StorePages memory = new StorePages();
     private final BPlusTree current = new BPlusTree(memory);
+    private final SampleHash sample = new SampleHash(current);
     private final BPlusTree deleted = new BPlusTree(memory);
     private final LeaseTable leases = new LeaseTable(memory);
     private final BPlusTree system = new BPlusTree(memory);
@@ -343,14 +344,14 @@ public final class RevisionStore implements AutoCloseable {
 
     /**
      * Returns a hash of a few counters, such as the newest revision, the compacted revision, the number of entries, and the sum of their
-     * versions. This method is very fast, because it does not read the entries. So the hash does not cover the bytes of keys and values.
+     * versions. The bytes of keys and values count only through a {@link SampleHash}, so the time does not grow with the store.
      */
     public long quickHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);
         hash = StateHash.mix(hash, history.compactedRevision());
         hash = StateHash.mix(hash, leases.size());
         hash = StateHash.mix(StateHash.mix(hash, system.size()), system.versionSum());
-        return StateHash.mix(StateHash.mix(hash, current.size()), current.versionSum());
+        return sample.of(StateHash.mix(StateHash.mix(hash, current.size()), current.versionSum()));
     }
 
     /** Returns the off-heap memory in bytes. */

@@ -97,13 +97,17 @@ public final class StoreHash {
     }
 
     private void addBytes(final DirectBuffer buffer, final int offset, final int length) {
+        hash = mix(hash, buffer, offset, length);
+    }
+
+    /** Mixes bytes into a hash, eight at a time. */
+    static long mix(final long before, final DirectBuffer buffer, final int offset, final int length) {
+        long mixed = before;
         int i = 0;
         for (; i <= length - Long.BYTES; i += Long.BYTES) {
-            addWord(buffer.getLong(offset + i, ByteOrder.BIG_ENDIAN));
+            mixed = StateHash.mix(mixed, buffer.getLong(offset + i, ByteOrder.BIG_ENDIAN));
         }
-        if (i < length) {
-            addWord(KeyOrder.head(buffer, offset + i, length - i));
-        }
+        return i < length ? StateHash.mix(mixed, KeyOrder.head(buffer, offset + i, length - i)) : mixed;
     }
 
     private void addWord(final long word) {

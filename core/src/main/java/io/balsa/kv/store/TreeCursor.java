@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import io.balsa.kv.store.page.KeyOrder;
 import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageSummaries;
 import io.balsa.kv.store.page.PageTable;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -91,6 +92,11 @@ public final class TreeCursor {
     /** Copies a part of the value, as {@link BPlusTree#copyValue} does. */
     public void copyValue(final int from, final MutableDirectBuffer target, final int targetOffset, final int length) {
         LeafEntry.copyValue(path.leaf(), payload(), valuePages, from, target, targetOffset, length);
+    }
+
+    /** See {@link TreePath#seekRank}. */
+    void seekRank(final PageSummaries summaries, final long rank) {
+        path.seekRank(root, summaries, rank);
     }
 
     UnsafeBuffer page() {

@@ -1,6 +1,7 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.store.page.PageLayout;
+import io.balsa.kv.store.page.PageSummaries;
 import io.balsa.kv.store.page.PageTable;
 import io.balsa.kv.store.page.SlottedPage;
 import org.agrona.DirectBuffer;
@@ -59,6 +60,22 @@ final class TreePath {
             pages[step] = step == 0 ? root.pageId() : PageLayout.child(page(step - 1), positions[step - 1]);
             positions[step] = cut.positionIn(page(step));
         }
+    }
+
+    /** Moves to the entry that has {@code rank} entries before it. That entry must exist. */
+    void seekRank(final TreeRoot root, final PageSummaries summaries, final long rank) {
+        height = root.height();
+        pages[0] = root.pageId();
+        long left = rank;
+        for (int step = 0; step < height - 1; step++) {
+            int position = 0;
+            while (left >= summaries.count(PageLayout.child(page(step), position))) {
+                left -= summaries.count(PageLayout.child(page(step), position++));
+            }
+            positions[step] = position;
+            pages[step + 1] = PageLayout.child(page(step), position);
+        }
+        positions[height - 1] = (int) left;
     }
 
     /** Moves to the first slot of the next leaf that is not empty. Returns false if there is none. */
