@@ -23,6 +23,7 @@ public final class BackupDigest {
 
     private final MessageDigest digest;
 
+    /** Starts an empty digest. */
     public BackupDigest() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
