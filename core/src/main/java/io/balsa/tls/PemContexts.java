@@ -2,6 +2,8 @@ package io.balsa.tls;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides an SSL context from PEM files. After the files have changed, it provides a new context. The files are checked when a connection
  * starts, at most once per second. If the new files are not usable, the previous context stays in use. This happens, for example, while only one
- * of the files has been replaced.
+ * of the files has been replaced. The context also changes when an authority expires or becomes valid.
  *
  * <p>Threading: any thread.
  */
@@ -21,7 +23,9 @@ final class PemContexts implements Supplier<SSLContext> {
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final PemFiles files;
+    private final InstantSource clock;
     private PemFiles.Content content;
+    private Authorities authorities;
     private SSLContext context;
     private long checkedNs = System.nanoTime();
     private String reported = "";
@@ -29,9 +33,13 @@ final class PemContexts implements Supplier<SSLContext> {
 
     /** @throws IllegalArgumentException if the files are not usable */
     PemContexts(final PemFiles files) {
+        this(files, InstantSource.system());
+    }
+
+    PemContexts(final PemFiles files, final InstantSource clock) {
         this.files = files;
-        content = files.read();
-        context = files.context(content);
+        this.clock = clock;
+        use(files.read());
     }
 
     /** Sets the check for new certificates. The function returns why a context does not work, or null if it works. */
@@ -49,8 +57,12 @@ final class PemContexts implements Supplier<SSLContext> {
         return context;
     }
 
-    /** Reads the files again. */
+    /** Reads the files again, and checks the dates of the authorities. */
     synchronized void refresh() {
+        // First, because an authority must also expire while the files are not usable.
+        if (!authorities.at(clock.instant()).equals(authorities)) {
+            use(content);
+        }
         try {
             final PemFiles.Content current = files.read();
             if (!isSame(current, content)) {
@@ -71,7 +83,8 @@ final class PemContexts implements Supplier<SSLContext> {
      */
     private void renew(final PemFiles.Content current) {
         try {
-            use(checked(current), current, "tls.certificate=" + files.certificate());
+            check(current);
+            useRenewed(current, "tls.certificate=" + files.certificate());
             reported = "";
         } catch (final IllegalArgumentException e) {
             final PemFiles.Content mixed =
@@ -79,26 +92,34 @@ final class PemContexts implements Supplier<SSLContext> {
             // Use the new authorities with the old certificate, unless the authorities are in the same file as the
             // rejected certificate.
             if (!isSame(mixed, content) && !files.authorities().equals(files.certificate())) {
-                use(files.context(mixed), mixed, "tls.authorities=" + files.authorities());
+                useRenewed(mixed, "tls.authorities=" + files.authorities());
             }
             throw e;
         }
     }
 
-    private void use(final SSLContext newContext, final PemFiles.Content newContent, final String changed) {
-        context = newContext;
+    private void use(final PemFiles.Content newContent) {
+        final Instant now = clock.instant();
+        context = files.context(newContent, now);
+        authorities = files.authoritiesAt(newContent, now);
         content = newContent;
+        if (!authorities.outOfDate().isEmpty()) {
+            LOGGER.log(Level.WARNING, authorities.complaint());
+        }
+    }
+
+    private void useRenewed(final PemFiles.Content newContent, final String changed) {
+        use(newContent);
         LOGGER.log(Level.INFO, "certificates renewed: " + changed);
     }
 
     /** @throws IllegalArgumentException if the new certificate does not work, although the previous certificate works */
-    private SSLContext checked(final PemFiles.Content current) {
-        final SSLContext renewed = files.context(current);
+    private void check(final PemFiles.Content current) {
+        final SSLContext renewed = files.context(current, clock.instant());
         final String flaw = Arrays.equals(current.certificate(), content.certificate()) ? null : flaws.apply(renewed);
         if (flaw != null && flaws.apply(context) == null) {
             throw new IllegalArgumentException(flaw);
         }
-        return renewed;
     }
 
     private static boolean isSame(final PemFiles.Content one, final PemFiles.Content other) {

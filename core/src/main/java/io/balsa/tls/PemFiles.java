@@ -12,6 +12,7 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The PEM files of a node or client.
@@ -30,7 +30,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record PemFiles(Path certificate, Path key, Path authorities) {
     private static final int MOST_BYTES = 1 << 20;
-    /** The password of the key stores. It can be empty, because the key stores exist only in memory. */
+    /** The password of the key store. It can be empty, because the key store exists only in memory. */
     private static final char[] NO_PASSWORD = {};
 
     /** The bytes of the files. */
@@ -59,9 +59,17 @@ record PemFiles(Path certificate, Path key, Path authorities) {
     }
 
     /** @throws IllegalArgumentException if a file has the wrong content; the message names it */
-    SSLContext context(final Content content) {
+    Authorities authoritiesAt(final Content content, final Instant now) {
+        final List<X509Certificate> all = Stream.of(certificates("tls.authorities", authorities, content.authorities()))
+                .map(X509Certificate.class::cast)
+                .toList();
+        return new Authorities(authorities, all, List.of()).at(now);
+    }
+
+    /** @throws IllegalArgumentException if a file has the wrong content; the message names it */
+    SSLContext context(final Content content, final Instant now) {
         final Identity identity = identity(content);
-        final Certificate[] trusted = certificates("tls.authorities", authorities, content.authorities());
+        final Authorities trusted = authoritiesAt(content, now);
         try {
             final KeyStore own = KeyStore.getInstance("PKCS12");
             own.load(null, NO_PASSWORD);
@@ -69,17 +77,8 @@ record PemFiles(Path certificate, Path key, Path authorities) {
             final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, NO_PASSWORD);
 
-            final KeyStore others = KeyStore.getInstance("PKCS12");
-            others.load(null, NO_PASSWORD);
-            for (int i = 0; i < trusted.length; i++) {
-                others.setCertificateEntry("authority-" + i, trusted[i]);
-            }
-            final TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(others);
-
             final SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context.init(keys.getKeyManagers(), trusted.trustManagers(), null);
             // No connection resumes an earlier session, so the server need not remember sessions.
             context.getServerSessionContext().setSessionCacheSize(1);
             return context;
@@ -91,15 +90,20 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         }
     }
 
-    /** @throws IllegalArgumentException if the certificate of the key has expired, or is not valid yet */
+    /** @throws IllegalArgumentException if the certificate of the key is not valid now, or no authority is */
     void checkDates() {
+        final Content content = read();
         try {
-            ((X509Certificate) identity(read()).chain()[0]).checkValidity();
+            ((X509Certificate) identity(content).chain()[0]).checkValidity();
         } catch (final GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "the certificate is not valid now: file=" + certificate + ", " + e.getMessage()
                             + "; renew it, or correct the clock",
                     e);
+        }
+        final Authorities trusted = authoritiesAt(content, Instant.now());
+        if (trusted.valid().isEmpty()) {
+            throw new IllegalArgumentException(trusted.complaint());
         }
     }
 
@@ -120,7 +124,9 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         } catch (final GeneralSecurityException | RuntimeException | StackOverflowError e) {
             // The JDK's parser is recursive, and has no limit for the depth.
             throw new IllegalArgumentException(
-                    "not a PEM file with certificates: " + setting + "=" + file + ", reason=" + e, e);
+                    "not a PEM file with certificates: " + setting + "=" + file + ", reason=" + e
+                            + "; if OpenSSL reads it, issue the certificate again with a subject, such as /CN=NAME",
+                    e);
         }
         throw new IllegalArgumentException("no certificate in this file: " + setting + "=" + file);
     }

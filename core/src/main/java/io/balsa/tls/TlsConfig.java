@@ -69,7 +69,8 @@ public final class TlsConfig {
 
     /**
      * Creates settings with an SSL context of the application. The context must have a key and must trust the authorities of the other nodes and
-     * clients. To renew certificates, update the key and trust managers of this context.
+     * clients. To renew certificates, update the key and trust managers of this context. Only they decide whether an expired authority is
+     * trusted.
      */
     public static TlsConfig ofContext(final TlsMode mode, final SSLContext context) {
         Objects.requireNonNull(context);
@@ -149,12 +150,12 @@ public final class TlsConfig {
     }
 
     /**
-     * Throws an {@link IllegalArgumentException} if a certificate has expired, or is not valid yet.
+     * Throws an {@link IllegalArgumentException} if a certificate is not valid now, or none of the authorities is.
      *
      * @hidden only gateways use it
      */
-    public static void checkDates(final Path certificate, final Path key) {
-        new PemFiles(certificate, key, certificate).checkDates();
+    public static void checkDates(final Path certificate, final Path key, final Path authorities) {
+        new PemFiles(certificate, key, authorities).checkDates();
     }
 
     /** Returns the mode. */

@@ -9,6 +9,7 @@ import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ final class PemFilesTest {
                 Files.writeString(folder.resolve("chain"), text),
                 folder.resolve(key + ".key"),
                 folder.resolve("root.pem"));
-        return CertificateUser.named(TlsTrial.run(files.context(files.read())));
+        return CertificateUser.named(TlsTrial.run(files.context(files.read(), Instant.now())));
     }
 
     private void issue(final String name, final String options) throws Exception {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.fuzz.Fuzz;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -69,7 +70,8 @@ final class PemFuzzTest {
 
             try {
                 final PemFiles.Content read = new PemFiles.Content(content[0], content[1], content[2]);
-                assertThat(fuzz.within(64 << 20, () -> files.context(read)).getProtocol())
+                assertThat(fuzz.within(64 << 20, () -> files.context(read, Instant.now()))
+                                .getProtocol())
                         .isEqualTo("TLSv1.3");
             } catch (final IllegalArgumentException e) {
                 assertThat(e)

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -181,7 +182,7 @@ class TlsSocketTest {
         final Path own = folder.resolve("own");
         final PemFiles files =
                 new PemFiles(own.resolve("client.pem"), own.resolve("client.key"), authority.authorities());
-        return files.context(files.read());
+        return files.context(files.read(), Instant.now());
     }
 
     @Test

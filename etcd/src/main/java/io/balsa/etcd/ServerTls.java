@@ -60,9 +60,7 @@ final class ServerTls {
         final Path certificate = file(properties, CERTIFICATE);
         final Path key = file(properties, KEY);
         final boolean checksClients = properties.containsKey(AUTHORITIES);
-        // If no certificate authorities are configured, no client is asked for a certificate. The server's own
-        // certificate is then passed as an unused placeholder for the authorities' file.
-        final Path authorities = checksClients ? file(properties, AUTHORITIES) : certificate;
+        final Path authorities = authorities(properties);
         try {
             return new ServerTls(
                     TlsConfig.contextsOf(certificate, key, authorities),
@@ -73,9 +71,14 @@ final class ServerTls {
         }
     }
 
-    /** @throws IllegalArgumentException if clients would reject the certificate because of its dates */
+    /** @throws IllegalArgumentException if no client could connect because of the dates of the certificate or the authorities */
     static void checkDates(final Properties properties) {
-        TlsConfig.checkDates(file(properties, CERTIFICATE), file(properties, KEY));
+        TlsConfig.checkDates(file(properties, CERTIFICATE), file(properties, KEY), authorities(properties));
+    }
+
+    /** Without authorities, no client is asked for a certificate. The server's own certificate is then an unused placeholder. */
+    private static Path authorities(final Properties properties) {
+        return file(properties, properties.containsKey(AUTHORITIES) ? AUTHORITIES : CERTIFICATE);
     }
 
     boolean checksClients() {

@@ -1,0 +1,77 @@
+package io.balsa.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.tools.TestAuthority;
+import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Only the dates of the authorities are checked against the test's clock. So the certificate that they have issued stays valid. */
+@Thorough
+class AuthoritiesTest {
+    @TempDir
+    private Path folder;
+
+    @RegisterExtension
+    private final CapturedLog log = new CapturedLog("io.balsa.tls");
+
+    private Duration shift = Duration.ZERO;
+
+    @ParameterizedTest
+    @CsvSource({"4000, false", "4000, true", "-1, false"})
+    void shouldTrustAnAuthorityOnlyWithinItsDates(final int days, final boolean hasSecond) throws IOException {
+        final TestAuthority authority = new TestAuthority(folder);
+        authority.client(TlsMode.REQUIRED);
+        if (hasSecond) {
+            authority.issue(TlsMode.REQUIRED, "second", "-ext", "bc:c", "-validity", "5000");
+            Files.writeString(
+                    authority.authorities(),
+                    Files.readString(authority.authorities()) + Files.readString(folder.resolve("second.pem")));
+        }
+        final PemContexts contexts = new PemContexts(
+                new PemFiles(folder.resolve("client.pem"), folder.resolve("client.key"), authority.authorities()),
+                () -> Instant.now().plus(shift));
+        assertThat(CertificateUser.named(TlsTrial.run(contexts.get()))).isEqualTo("client");
+
+        // Unreadable files must not keep the authority alive.
+        Files.delete(folder.resolve("client.key"));
+        shift = Duration.ofDays(days);
+        contexts.refresh();
+        contexts.refresh();
+
+        assertThatThrownBy(() -> TlsTrial.run(contexts.get()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("authority");
+        assertThat(log.linesWith("has expired"))
+                .singleElement()
+                .asString()
+                .contains("CN=Balsa test authority")
+                .doesNotContain("CN=second");
+
+        shift = Duration.ZERO;
+        contexts.refresh();
+        assertThat(CertificateUser.named(TlsTrial.run(contexts.get()))).isEqualTo("client");
+    }
+
+    @Test
+    void shouldFailTheCheckWhenAllAuthoritiesHaveExpired() {
+        final TestAuthority authority = new TestAuthority(folder);
+        authority.client(TlsMode.REQUIRED);
+        authority.issue(TlsMode.REQUIRED, "old", "-ext", "bc:c", "-startdate", "-9d", "-validity", "1");
+
+        assertThatThrownBy(() -> TlsConfig.checkDates(
+                        folder.resolve("client.pem"), folder.resolve("client.key"), folder.resolve("old.pem")))
+                .hasMessageContainingAll("an authority has expired", "CN=old");
+    }
+}
