@@ -245,7 +245,8 @@
     <sbe:message name="ChangeCluster" id="16"
                  description="Asks the leader to change the members or the leader; body: credentials. Once that is done, the body of the Reply lists the
                               members as text; after JOIN, it contains the settings of the new node. A node of an older release closes the connection">
-        <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
+        <field name="correlationId" id="1" type="int64"
+               description="Chosen by the client, repeated in the answer. For JOIN, a negative value is random, and identifies a repeated request"/>
         <field name="nodeId" id="2" type="int32"/>
         <field name="operation" id="3" type="ClusterOperation"/>
     </sbe:message>

@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.link.SendBuffer;
+import java.security.SecureRandom;
 import java.util.Properties;
 import org.agrona.DirectBuffer;
 
@@ -39,15 +40,15 @@ public final class ClusterChange {
         if (nodeId < 1) {
             throw new IllegalArgumentException("not a node id: nodeId=" + nodeId + "; ids begin at 1");
         }
-        return LeaderRequest.send(config, operation + " " + nodeId, new Question(operation, nodeId));
+        return LeaderRequest.send(config, operation + " " + nodeId, new Question(CORRELATION_ID, operation, nodeId));
     }
 
     /**
      * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
      * address in {@code advertise}. Use the same settings whenever the node restarts. No other node needs new settings or a restart.
      *
-     * <p>If the leader changes or the connection breaks, the request may add a second learner by mistake. Remove that extra learner,
-     * because no node will run with its id.
+     * <p>With an id, the call is safe to repeat until the node has started. Without one, a change of the leader during the call may add a
+     * second learner. Remove that learner, because no node will run with its id.
      *
      * @param nodeId id of the new node; 0 lets the leader choose an unused one
      * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}
@@ -59,8 +60,10 @@ public final class ClusterChange {
                     "not a node id: nodeId=" + nodeId + "; ids begin at 1; pass 0 to let the leader choose an id");
         }
         final ClusterOperation operation = ClusterOperation.JOIN;
+        // The leader recognises a repeated join by its negative, random id.
+        final long requestId = new SecureRandom().nextLong() | Long.MIN_VALUE;
         final Properties settings = new Properties();
-        LeaderRequest.send(config, operation.name(), new Question(operation, nodeId))
+        LeaderRequest.send(config, operation.name(), new Question(requestId, operation, nodeId))
                 .lines()
                 .map(line -> line.split("=", 2))
                 .forEach(setting -> settings.setProperty(setting[0], setting[1]));
@@ -77,13 +80,14 @@ public final class ClusterChange {
      */
     public static String twoZones(final ClientConfig config, final boolean isNeeded) {
         final ClusterOperation operation = isNeeded ? ClusterOperation.REQUIRE_ZONES : ClusterOperation.LIFT_ZONES;
-        return LeaderRequest.send(config, operation.name(), new Question(operation, 0));
+        return LeaderRequest.send(config, operation.name(), new Question(CORRELATION_ID, operation, 0));
     }
 
-    private record Question(ClusterOperation operation, int nodeId) implements LeaderRequest.Question<String> {
+    private record Question(long correlationId, ClusterOperation operation, int nodeId)
+            implements LeaderRequest.Question<String> {
         @Override
         public void encode(final RequestEncoder encoder, final SendBuffer out) {
-            encoder.changeCluster(out, CORRELATION_ID, operation, nodeId);
+            encoder.changeCluster(out, correlationId, operation, nodeId);
         }
 
         @Override

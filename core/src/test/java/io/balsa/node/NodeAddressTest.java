@@ -16,6 +16,11 @@ import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.typed.TypedClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -335,6 +340,52 @@ class NodeAddressTest {
         start(1);
 
         assertThat(join()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldAddOneLearnerWhenTheAnswerToAJoinIsLost() throws IOException {
+        begin(1);
+        assertThat(ClusterChange.join(cluster(), 0)).containsEntry("node.id", "2");
+        try (ServerSocket relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            final CompletableFuture<?> lost = Background.supply(() -> relayUntil(relay, "node.id=3"));
+            final CompletableFuture<?> unused = lost.thenRun(() -> relayUntil(relay, "never"));
+
+            assertThat(ClusterChange.join(ClientConfig.of("127.0.0.1:" + relay.getLocalPort()), 0))
+                    .containsEntry("node.id", "3");
+        }
+        assertThat(ClusterChange.join(cluster(), 0)).containsEntry("node.id", "4");
+    }
+
+    /** Connects clients to node 1, one after the other. Breaks the connection instead of passing on a text. */
+    private boolean relayUntil(final ServerSocket relay, final String text) {
+        while (true) {
+            try (Socket client = relay.accept();
+                    Socket node = new Socket(
+                            relay.getInetAddress(), node(1).config().self().clientPort())) {
+                final CompletableFuture<?> unused = Background.supply(() -> copyUntil(client, node, text));
+                if (copyUntil(node, client, text)) {
+                    return true;
+                }
+            } catch (final IOException e) {
+                return false;
+            }
+        }
+    }
+
+    /** Returns whether the text has arrived. */
+    private static boolean copyUntil(final Socket from, final Socket to, final String text) {
+        final byte[] bytes = new byte[4096];
+        try (to) {
+            for (int count; (count = from.getInputStream().read(bytes)) > 0; ) {
+                if (new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+                to.getOutputStream().write(bytes, 0, count);
+            }
+            return false;
+        } catch (final IOException e) {
+            return false;
+        }
     }
 
     @Test

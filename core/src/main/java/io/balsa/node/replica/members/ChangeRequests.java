@@ -14,6 +14,7 @@ import io.balsa.node.replica.leadership.HandOver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public final class ChangeRequests {
 
     private record Waiting(long connectionId, long correlationId, CompletableFuture<Outcome> outcome) {}
 
+    private record Join(long requestId, CompletableFuture<String> settings) {}
+
+    /** A group cannot have more members. */
+    private static final int REMEMBERED_JOINS = 64;
+
     private final int nodeId;
     private final Raft raft;
     private final HandOver handOver;
@@ -33,6 +39,8 @@ public final class ChangeRequests {
     private final AdministratorCheck administrators;
     private final EgressRing egress;
     private final List<Waiting> waiting = new ArrayList<>();
+    /** The latest joins, the newest first. */
+    private List<Join> joins = List.of();
 
     public ChangeRequests(
             final int nodeId,
@@ -67,7 +75,7 @@ public final class ChangeRequests {
                 correlationId,
                 refusal != null
                         ? CompletableFuture.completedFuture(refusal)
-                        : begin(operation, targetId).handle(this::outcome)));
+                        : begin(correlationId, operation, targetId).handle(this::outcome)));
     }
 
     /**
@@ -123,7 +131,7 @@ public final class ChangeRequests {
         return count - waiting.size();
     }
 
-    private CompletableFuture<?> begin(final int operation, final int targetId) {
+    private CompletableFuture<?> begin(final long correlationId, final int operation, final int targetId) {
         final boolean isKnown = operation <= ClusterOperation.ADD_WITNESS.value();
         try {
             return switch (isKnown ? ClusterOperation.get((short) operation) : ClusterOperation.NULL_VAL) {
@@ -132,7 +140,7 @@ public final class ChangeRequests {
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
                 case ADD_WITNESS -> change(Operation.ADD_WITNESS, targetId);
                 case REMOVE -> remove(targetId);
-                case JOIN -> adminRequests.join(targetId);
+                case JOIN -> correlationId < 0 ? joinOnce(correlationId, targetId) : adminRequests.join(targetId);
                 case REQUIRE_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(true));
                 case LIFT_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(false));
                 case NULL_VAL ->
@@ -142,6 +150,23 @@ public final class ChangeRequests {
         } catch (final IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** A client repeats its request if the connection breaks. A second learner would never run, and so would block upgrades. */
+    private CompletableFuture<String> joinOnce(final long requestId, final int targetId) {
+        final List<Join> earlier = joins.stream()
+                .filter(join -> !join.settings().isCompletedExceptionally())
+                .toList();
+        for (final Join join : earlier) {
+            if (join.requestId() == requestId) {
+                return join.settings();
+            }
+        }
+        final Join join = new Join(requestId, adminRequests.join(targetId));
+        joins = Stream.concat(Stream.of(join), earlier.stream())
+                .limit(REMEMBERED_JOINS)
+                .toList();
+        return join.settings();
     }
 
     /** Adds a learner. If the node is already a voter, it stays a voter. So a repeated request does not demote the node. */
