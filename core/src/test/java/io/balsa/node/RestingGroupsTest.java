@@ -24,6 +24,7 @@ import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
 import java.lang.reflect.InvocationHandler;
@@ -48,12 +49,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three hosts with the default timeouts, in simulated time. */
 class RestingGroupsTest {
     private static final long TICK_NS = 10_000_000;
     private static final int ELECTION_TICKS = 40;
     private static final int BEAT_TICKS = 8;
+
+    @RegisterExtension
+    private final CapturedLog events = new CapturedLog("io.balsa.node");
 
     private final InProcessNetwork network = new InProcessNetwork(1 << 17, 1, 2, 3);
     private final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
@@ -169,6 +174,15 @@ class RestingGroupsTest {
         ticksUntil(() -> IntStream.of(leaders).allMatch(count -> count == 1));
 
         assertThat(overlaps).isEmpty();
+    }
+
+    @Test
+    void shouldWarnThatPreferredLeadersUndoTheBalance() {
+        settings = config -> config.preferredLeaders(3);
+
+        start(3);
+
+        assertThat(events.linesWith("undoes the balancing")).isNotEmpty();
     }
 
     @Thorough

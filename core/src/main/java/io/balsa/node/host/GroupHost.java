@@ -98,6 +98,13 @@ public final class GroupHost {
         refuse(config.isOn(NodeSetting.WITNESS), config, "witness", "a witness cannot follow a split");
         refuse(config.isOn(NodeSetting.STAGE_CAPACITY), config, "stages.capacity", "stage times describe one group");
         refuse(!PartSettings.uses(config, Feature.GROUPS), config, "peer.version", "that version has no groups");
+        if (config.preferredLeaders().length > 0) {
+            System.getLogger("io.balsa.node")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "leader.preferred applies to all groups of this host, and undoes the balancing of leaders: node="
+                                    + config.nodeId() + "; remove the setting before you run 'cluster hosts balance'");
+        }
     }
 
     private static void refuse(final boolean isSet, final NodeConfig config, final String key, final String reason) {

@@ -5,11 +5,14 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerMessage;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * nothing.
  */
 final class AppendMessages {
+    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+
     private final Raft raft;
     private final OriginHandler origins;
     private final LogStore log;
@@ -32,6 +37,8 @@ final class AppendMessages {
     private @Nullable WitnessEntries witnessEntries;
     /** Detects that a term had two leaders. Null if this node does not check this. */
     private @Nullable TermStamps stamps;
+
+    private long reportedConflictTerm;
 
     AppendMessages(
             final Raft raft,
@@ -114,8 +121,27 @@ final class AppendMessages {
                 raft.onAppendRequest(from, term, prevIndex, prevTerm, entriesTerm, takenCount, commitIndex, readRound);
         if (writeFrom > 0) {
             write(writeFrom, prevIndex, takenCount);
+        } else if (takenCount > 0 && prevIndex < raft.commitIndex()) {
+            reportConflict(from, term, Math.min(prevIndex + takenCount, raft.commitIndex()), entriesTerm);
         }
         return null;
+    }
+
+    /** Warns once per term if the leader has another entry at a committed index. The core ignores such entries. */
+    private void reportConflict(final int from, final long term, final long index, final long entryTerm) {
+        final RaftStatus status = raft.status();
+        if (term == raft.term()
+                && term != reportedConflictTerm
+                && index >= status.baseIndex()
+                && status.termAt(index) != entryTerm) {
+            reportedConflictTerm = term;
+            LOGGER.log(
+                    Level.WARNING,
+                    "the leader lacks a committed entry, so this node ignores its entries: node="
+                            + status.config().nodeId() + ", index=" + index + ", leaderId=" + from + ", term=" + term
+                            + "; unless a new leader takes over, disks were replaced by old copies:"
+                            + " see 'Lost entries' in docs/internals/lost-entries.md");
+        }
     }
 
     /**

@@ -52,6 +52,23 @@ class TermStampsTest {
     }
 
     @Test
+    void shouldWarnOnceWhenTheLeaderLacksACommittedEntry() {
+        final MemoryLogStore oldCopy = new MemoryLogStore(16, 4096);
+        oldCopy.append(1, 3, EntryType.NO_OP, payload, 0, 0);
+        send(logWithTerm2(FIRST, 4), 2, 1, 1, 1);
+        assertThat(events.linesWith("lacks a committed entry")).isEmpty();
+
+        send(oldCopy, 3, 1, 1, 0);
+        send(oldCopy, 3, 1, 1, 0);
+
+        assertThat(log.lastIndex()).isEqualTo(4);
+        assertThat(events.linesWith("lacks a committed entry"))
+                .singleElement()
+                .asString()
+                .contains("index=1, leaderId=2");
+    }
+
+    @Test
     void shouldKeepItsEntriesWhenTheStampsAreEqual() {
         final MemoryLogStore successor = withTerm3(logWithTerm2(FIRST, 4), FIRST);
 
