@@ -32,6 +32,9 @@ record EtcdMetrics(
         LeaderAbsence leaders,
         MemberProbes members,
         List<ApiMethod<?, ?>> methods) {
+    /** These calls wait for other clients. Their times would fire etcd's alert for slow calls. */
+    private static final List<String> WAITING = List.of("v3lockpb.Lock/Lock", "v3electionpb.Election/Campaign");
+
     private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
     private static final Pattern RESIDENT_KIB = Pattern.compile("VmRSS:\\s*(\\d+) kB");
     /** etcd's names for metrics of the node. */
@@ -140,6 +143,9 @@ record EtcdMetrics(
         }
         final String times = "grpc_server_handling_seconds";
         MetricsText.appendHead(text, times, "Time from the start of a call to its end.", "histogram");
+        methods.stream()
+                .filter(method -> WAITING.contains(method.name()))
+                .forEach(method -> used.remove(labels(method)));
         used.forEach((labels, counts) -> MetricsText.append(text, times, labels, counts.times()));
     }
 

@@ -33,6 +33,21 @@ final class ProbesTest {
     private final Properties settings = new Properties();
 
     @Test
+    void shouldCountButNotTimeTheCallsThatWaitForOtherClients() {
+        try (GatewayNode node = GatewayNode.start(folder, settings)) {
+            node.post("lease/grant", "{'ID':5,'TTL':600}");
+            node.post("lock/lock", "{'name':'YQ==','lease':5}");
+            node.post("election/campaign", "{'name':'Yg==','lease':5}");
+
+            final String started = "grpc_server_started_total{grpc_method=\"";
+            final String timed = "grpc_server_handling_seconds_count{grpc_method=\"";
+            assertThat(node.get("/metrics"))
+                    .contains(started + "Lock", started + "Campaign", timed + "LeaseGrant")
+                    .doesNotContain(timed + "Lock", timed + "Campaign");
+        }
+    }
+
+    @Test
     void shouldReportAFullStoreUntilItIsCompacted() {
         settings.setProperty("etcd.quota.bytes", "2m");
         try (GatewayNode node = GatewayNode.start(folder, settings)) {
