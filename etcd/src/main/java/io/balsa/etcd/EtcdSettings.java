@@ -187,7 +187,13 @@ record EtcdSettings(
     /** Returns the address at which clients reach the gateway of a member, null if it is not known. */
     @Nullable
     String addressOf(final Member member) {
-        return addresses.isEmpty() ? member.host() + ":" + port : addresses.get(member.nodeId());
+        // If the listed members have different ports, the port of another member cannot be guessed.
+        final String usual = member.host() + ":" + port;
+        final long ports = addresses.values().stream()
+                .map(each -> each.substring(each.lastIndexOf(':')))
+                .distinct()
+                .count();
+        return addresses.getOrDefault(member.nodeId(), ports > 1 || addresses.containsValue(usual) ? null : usual);
     }
 
     /** Returns the maximum length of a request. */

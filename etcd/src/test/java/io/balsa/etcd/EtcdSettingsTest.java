@@ -30,7 +30,15 @@ final class EtcdSettingsTest {
     }
 
     @Test
-    void shouldGuessNoAddressWhenTheSettingListsThem() {
+    void shouldExpectTheSamePortOnAMemberThatIsNotListed() {
+        final Properties given = settings("etcd.addresses", "1=public:5");
+        given.setProperty("etcd.port", "5");
+
+        assertThat(NODE.members()).map(EtcdSettings.of(given, NODE)::addressOf).containsExactly("public:5", "two:5");
+    }
+
+    @Test
+    void shouldGuessNoAddressWhenTheSettingListsSeveralPorts() {
         final Properties given = settings("etcd.addresses", "1=one:5,2=one:6");
         given.setProperty("etcd.port", "5");
         final EtcdSettings settings = EtcdSettings.of(given, NODE);
