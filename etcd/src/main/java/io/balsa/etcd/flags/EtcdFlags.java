@@ -1,46 +1,83 @@
 package io.balsa.etcd.flags;
 
-import io.balsa.kv.tools.SettingsFile;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 
-/** Reads the flags of an etcd member from the places where operators keep them. The results have names without leading dashes. */
+/** The flags of etcd 3.4 to 3.6, and the three forms in which etcd itself reads them. Names have no leading dashes. */
 final class EtcdFlags {
+    /** Matches variables that hold a part of a command line, such as Debian's {@code DAEMON_ARGS}. */
+    static final String ARGUMENT_VARIABLE = "(DAEMON_|ETCD_)?(EXTRA_)?(ARGS|OPTS|OPTIONS|FLAGS)";
+
+    static final String CONFIG_FILE = "config-file";
+
     private static final String PREFIX = "ETCD_";
-    /** A line for a shell or for systemd. They disagree about a second assignment in the line, so it does not match. */
-    private static final Pattern VARIABLE = Pattern.compile(
-            "(?:export\\s+)?(\\w+)\\s*=(?:\\s*\"([^\"]*)\"|\\s*'([^']*)'|(?![^#]*\\sETCD_\\w+=)([^\"']*?))(?:\\s+#.*)?");
+
+    /** Flags that identify a server of etcd. */
+    private static final Pattern TYPICAL = Pattern.compile(
+            "(experimental-)?(listen-(peer|client|client-http|metrics)-urls|advertise-client-urls|wal-dir"
+                    + "|initial-(advertise-peer-urls|cluster(-state|-token)?|election-tick-advance|corrupt-check)"
+                    + "|auto-compaction-(mode|retention)|quota-backend-bytes|snapshot-(count|catchup-entries)"
+                    + "|max-(wals|snapshots|txn-ops|request-bytes|learners)|election-timeout|pre-vote|strict-reconfig-check"
+                    + "|backend-(batch-(interval|limit)|bbolt-freelist-type)|compaction-(batch-limit|sleep-interval)"
+                    + "|(corrupt|downgrade)-check-time|compact-hash-check-(enabled|time)|watch-progress-notify-interval"
+                    + "|enable-(v2|v2v3|grpc-gateway|lease-checkpoint(-persist)?)|v2-deprecation|force-new-cluster"
+                    + "|unsafe-no-fsync|bootstrap-defrag-threshold-megabytes|stop-grpc-service-on-defrag|memory-mlock"
+                    + "|txn-mode-write-with-shared-buffer|warning-(apply|unary-request)-duration|self-signed-cert-validity)");
+
+    /** Flags whose names other programs use, too. */
+    private static final Pattern COMMON = Pattern.compile(
+            "(experimental-)?(name|data-dir|config-file|heartbeat-interval|feature-gates|metrics|cors|host-whitelist|debug"
+                    + "|(peer-)?((client-)?(cert|key|crl)-file|trusted-ca-file|client-cert-auth|auto-tls"
+                    + "|((client-)?cert-)?allowed-(cn|hostname)|skip-client-san-verification)|cipher-suites|tls-m(in|ax)-version"
+                    + "|logger|log-(level|outputs?|format|package-levels|rotation-config-json)|auth-token-ttl|bcrypt-cost"
+                    + "|enable-(pprof|log-rotation|distributed-tracing)|max-concurrent-streams|socket-reuse-(port|address)"
+                    + "|distributed-tracing-(address|service-name|instance-id|sampling-rate)|raft-(read|write)-timeout"
+                    + "|grpc-keepalive-(min-time|interval|timeout)|discovery-(srv|srv-name|fallback)|unsupported-arch"
+                    + "|proxy(-(failure-wait|refresh-interval|(dial|read|write)-timeout))?)");
+
+    /** The remaining flags. Their values can be secrets. */
+    private static final Pattern SECRET = Pattern.compile("discovery(-[a-z-]+)?|auth-token");
 
     private EtcdFlags() {}
+
+    static boolean isKnown(final String flag) {
+        return isPrintable(flag) || SECRET.matcher(flag).matches();
+    }
+
+    static boolean hasTypical(final Map<String, String> flags) {
+        return flags.keySet().stream().anyMatch(TYPICAL.asMatchPredicate());
+    }
+
+    /** Returns a flag for a message. The value of an unknown flag is hidden, because it can be a password. */
+    static String describe(final String flag, final String value) {
+        return "--" + flag + "=" + (isPrintable(flag) && !flag.endsWith("token") ? value : "...");
+    }
+
+    private static boolean isPrintable(final String flag) {
+        return TYPICAL.matcher(flag).matches() || COMMON.matcher(flag).matches();
+    }
 
     /** Reads a command line. The name of the program may come first. */
     static Map<String, String> ofArguments(final List<String> words) {
         final Map<String, String> flags = new TreeMap<>();
-        String open = null;
+        String last = "";
+        boolean isOpen = false;
         for (final String word : words) {
-            if (word.matches("(?s)--?[a-z].*")) {
+            if (word.matches("(?s)--?[a-z][\\w-]*(=.*)?") && !(isOpen && last.matches(".*(password|token)"))) {
                 final String[] parts = word.replaceFirst("--?", "").split("=", 2);
-                flags.put(parts[0], parts.length == 1 ? "true" : parts[1]);
-                open = parts.length == 1 ? parts[0] : null;
-            } else if (open != null) {
-                flags.put(open, word);
-                open = null;
+                last = parts[0];
+                isOpen = parts.length == 1;
+                put(flags, last, isOpen ? "true" : parts[1]);
+            } else if (isOpen && !word.matches("(?s)--\\S+\\s.*")) {
+                put(flags, last, word);
+                isOpen = false;
             } else if (!flags.isEmpty() || !word.endsWith("etcd")) {
-                throw new IllegalArgumentException("not a flag of etcd: found=" + word + "; write --NAME=VALUE");
+                throw new IllegalArgumentException("not a flag of etcd: "
+                        + (last.isEmpty() ? "the first argument" : "the argument after --" + last)
+                        + "; write each as --NAME=VALUE, without variables");
             }
         }
         return flags;
@@ -49,101 +86,38 @@ final class EtcdFlags {
     static Map<String, String> ofVariables(final Map<String, String> variables) {
         final Map<String, String> flags = new TreeMap<>();
         variables.forEach((name, value) -> {
-            if (name.startsWith(PREFIX)) {
-                flags.put(
-                        name.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-'), value);
+            if (name.matches(PREFIX + "\\w+") && !name.matches(ARGUMENT_VARIABLE)) {
+                put(
+                        flags,
+                        name.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-'),
+                        value);
             }
         });
         return flags;
     }
 
-    /** Reads etcd's YAML file, a file with variables, or the manifest of a pod. */
-    static Map<String, String> ofFile(final Path file) {
-        try {
-            final List<String> lines = SettingsFile.lines(file).stream()
-                    .filter(line -> !line.startsWith(";"))
-                    .toList();
-            if (lines.isEmpty() || VARIABLE.matcher(lines.get(0)).lookingAt()) {
-                return ofLines(file, lines);
-            }
-            if (new Yaml(new SafeConstructor(new LoaderOptions())).load(SettingsFile.text(file))
-                    instanceof Map<?, ?> yaml) {
-                return yaml.get("spec") instanceof Map<?, ?> pod ? ofPod(file, pod) : ofYaml("", yaml);
-            }
-            throw unreadable(file, "it has no names with values", null);
-        } catch (final IOException | YAMLException e) {
-            throw unreadable(file, e.toString().replaceAll("\\s+", " "), e);
-        }
-    }
-
-    private static Map<String, String> ofLines(final Path file, final List<String> lines) {
-        final Map<String, String> variables = new HashMap<>();
-        for (final String line :
-                String.join("\n", lines).replace("\\\n", "").lines().toList()) {
-            final Matcher parts = VARIABLE.matcher(line);
-            if (!parts.matches()) {
-                throw unreadable(file, "not NAME=VALUE: " + line, null);
-            }
-            variables.put(
-                    parts.group(1),
-                    parts.group(parts.group(2) != null ? 2 : parts.group(3) != null ? 3 : 4)
-                            .strip());
-        }
-        final Map<String, String> flags = ofVariables(variables);
-        // Debian's service passes this variable as flags.
-        flags.putAll(
-                ofArguments(Stream.of(variables.getOrDefault("DAEMON_ARGS", "").split(" ", -1))
-                        .filter(word -> !word.isEmpty())
-                        .toList()));
-        return flags;
-    }
-
-    private static Map<String, String> ofYaml(final String prefix, final Map<?, ?> yaml) {
+    /** Reads the file of {@code --config-file}. Returns no flags for the file of another program that has, for example, a {@code name}. */
+    static Map<String, String> ofYaml(final YamlValue yaml) {
         final Map<String, String> flags = new TreeMap<>();
-        yaml.forEach((name, value) -> {
-            if (value instanceof Map<?, ?> section && String.valueOf(name).endsWith("-transport-security")) {
-                flags.putAll(ofYaml(name.equals("peer-transport-security") ? "peer-" : "", section));
-            } else if (value != null) {
-                flags.put(prefix + name, value instanceof List<?> ? String.join(",", texts(value)) : value.toString());
+        yaml.fields().forEach((name, value) -> {
+            if (name.endsWith("-transport-security")) {
+                final String prefix = name.startsWith("peer-") ? "peer-" : "";
+                value.fields().forEach((inner, each) -> put(flags, prefix + inner, String.join(",", each.texts())));
+            } else if (value.fields().isEmpty()) {
+                put(flags, name, String.join(",", value.texts()));
+            } else {
+                flags.put(name + ".*", "...");
             }
         });
-        return flags;
+        return hasTypical(flags) || flags.keySet().stream().allMatch(EtcdFlags::isKnown) ? flags : Map.of();
     }
 
-    private static Map<String, String> ofPod(final Path file, final Map<?, ?> pod) {
-        for (final Object each : list(pod.get("containers"))) {
-            if (each instanceof Map<?, ?> container
-                    && String.valueOf(container.get("name")).startsWith("etcd")) {
-                final Map<String, String> variables = new HashMap<>();
-                for (final Object entry : list(container.get("env"))) {
-                    if (entry instanceof Map<?, ?> variable) {
-                        variables.put(
-                                String.valueOf(variable.get("name")),
-                                Objects.toString(variable.get("value"), "$(valueFrom)"));
-                    }
-                }
-                final Map<String, String> flags = ofVariables(variables);
-                flags.putAll(ofArguments(texts(container.get("command"))));
-                flags.putAll(ofArguments(texts(container.get("args"))));
-                return flags;
-            }
+    /** Adds a flag, without the passwords in its URLs. */
+    private static void put(final Map<String, String> flags, final String flag, final String value) {
+        if (isKnown(flag) && value.matches("(?s).*\\s(--[a-z]|[A-Z]+_\\w+=).*")) {
+            throw new IllegalArgumentException(
+                    "the value of --" + flag + " contains another setting; check the quotes and the ends of the lines");
         }
-        throw unreadable(file, "it is not a pod with a container named etcd", null);
-    }
-
-    private static List<?> list(final @Nullable Object value) {
-        return value instanceof List<?> list ? list : List.of();
-    }
-
-    private static List<String> texts(final @Nullable Object value) {
-        return list(value).stream().map(Objects::toString).toList();
-    }
-
-    private static IllegalArgumentException unreadable(
-            final Path file, final String reason, final @Nullable Exception cause) {
-        return new IllegalArgumentException(
-                "the settings of etcd cannot be read: file=" + file + ", reason=" + reason
-                        + "; name etcd's YAML file, a file with ETCD_* variables, or the manifest of etcd's pod",
-                cause);
+        flags.put(flag, value.strip().replaceAll("://(?:(?!://).){0,256}@", "://"));
     }
 }

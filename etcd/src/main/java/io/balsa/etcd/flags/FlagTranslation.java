@@ -5,7 +5,6 @@ import io.balsa.node.NodeSetting;
 import io.balsa.tls.NodeCertificate;
 import io.balsa.tls.TlsMode;
 import java.math.BigDecimal;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Translates the flags of one etcd member. Each flag becomes a setting, or is named in a comment. */
 final class FlagTranslation {
@@ -24,11 +24,20 @@ final class FlagTranslation {
             "(experimental-)?(backend-.*|compaction-.*|enable-lease-checkpoint.*|.*defrag.*"
                     + "|initial-corrupt-check|corrupt-check-time|compact-hash-check-.*|txn-mode-.*|initial-election-tick-advance"
                     + "|pre-vote|strict-reconfig-check|metrics|max-(wals|snapshots)|v2-deprecation"
-                    + "|discovery-fallback|proxy-.*|unsupported-arch|self-signed-cert-validity|peer-client-cert-auth|snapshot-count)");
+                    + "|discovery-fallback|proxy-.*|unsupported-arch|self-signed-cert-validity|peer-client-cert-auth"
+                    + "|snapshot-(count|catchup-entries)|downgrade-check-time|max-learners|peer-skip-client-san-verification)");
+
+    /** The same for the entries of {@code --feature-gates}, which replace experimental flags since etcd 3.6. */
+    private static final Pattern NEEDLESS_GATE =
+            Pattern.compile("(InitialCorruptCheck|CompactHashCheck|LeaseCheckpoint(Persist)?"
+                    + "|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer)=.*|.*=false");
+
+    /** A variable, a command or the placeholder of a template. */
+    private static final Pattern UNRESOLVED = Pattern.compile("[$`]|\\{[{%]|<[%\\w]");
 
     /** Advice by the pattern of a flag. */
     private static final Map<String, String> ADVICE = Map.of(
-            ".*log.*", "the node logs to standard error",
+            "(enable-)?log.*", "the node logs to standard error",
             "discovery.*", "list the members in --initial-cluster",
             ".*(crl-file|allowed-.*|host-whitelist)",
                     "Balsa does NOT apply this restriction; use an authority that signs only allowed certificates",
@@ -60,12 +69,14 @@ final class FlagTranslation {
      * @param portOffset distance from a member's peer port to its port for Balsa's own clients
      * @throws IllegalArgumentException if a flag has an invalid value; the message names it
      */
-    FlagTranslation(final Map<String, String> given, final long givenClusterId, final int portOffset) {
+    FlagTranslation(
+            final Map<String, String> given, final EtcdLaunch launch, final long givenClusterId, final int portOffset) {
         flags = new TreeMap<>(given);
         flags.values().removeIf(String::isEmpty);
-        final String name = take("name", "default");
-        final String peerUrls = take("initial-advertise-peer-urls", "http://localhost:2380");
-        final NavigableMap<String, Url> peers = peers(take("initial-cluster", name + "=" + peerUrls.split(",", 2)[0]));
+        launch.warnings.stream().distinct().forEach(this::warn);
+        // The name may be a variable, unless the members or the data directory depend on it.
+        final String name = Objects.requireNonNullElse(flags.remove("name"), "default");
+        final NavigableMap<String, Url> peers = peers(name);
         final Url own = peers.get(name);
         if (own == null) {
             throw new IllegalArgumentException("this member is not in --initial-cluster: --name=" + name + ", members="
@@ -89,8 +100,7 @@ final class FlagTranslation {
         set("cluster.id", clusterId);
         set("node.id", nodeId);
         set("members", members.stream().map(Member::toString).collect(Collectors.joining(",")));
-        lines.add("# Beside etcd's directory, which stays unchanged.");
-        set("data.dir", take("data-dir", name + ".etcd").replaceAll("/+$", "") + "-balsa");
+        set("data.dir", launch.paths.dataDirectory(take("data-dir", name + ".etcd"), this::warn));
         final List<Url> listening = urls("listen-peer-urls", "http://" + own.host + ":" + own.port);
         final Url bound = listening.stream()
                 .filter(url -> url.host.equals(own.host))
@@ -101,6 +111,7 @@ final class FlagTranslation {
         translatePeerTls(own.isTls, isClientTls, NodeCertificate.name(clusterId, nodeId));
         translateLimits();
         translateTimes();
+        items(take("feature-gates", "")).forEach(gate -> explain("feature-gates", gate));
         flags.forEach(this::explain);
     }
 
@@ -116,10 +127,16 @@ final class FlagTranslation {
         return warnings;
     }
 
-    private NavigableMap<String, Url> peers(final String list) {
+    private NavigableMap<String, Url> peers(final String name) {
+        final String ownUrls = "initial-advertise-peer-urls";
         final NavigableMap<String, Url> peers = new TreeMap<>();
-        for (final String entry : list.split(",", -1)) {
-            final String[] parts = entry.strip().split("=", 2);
+        if (!flags.containsKey("initial-cluster")) {
+            peers.put(name, urls(ownUrls, "http://localhost:2380").get(0));
+        }
+        flags.remove(ownUrls);
+        final String list = take("initial-cluster", "");
+        for (final String entry : items(list)) {
+            final String[] parts = entry.split("=", 2);
             if (parts.length != 2) {
                 throw bad("initial-cluster", list, "NAME=URL,NAME=URL");
             }
@@ -154,7 +171,9 @@ final class FlagTranslation {
         if (flags.containsKey("enable-grpc-gateway") && !isOn("enable-grpc-gateway")) {
             warn("not translated: --enable-grpc-gateway=false; etcd.port always serves gRPC and JSON");
         }
-        copy("listen-metrics-urls", "etcd.metrics.urls");
+        if (flags.containsKey("listen-metrics-urls")) {
+            set("etcd.metrics.urls", String.join(",", items(take("listen-metrics-urls", ""))));
+        }
         if (main.isTls) {
             require("cert-file", "etcd.tls.certificate");
             require("key-file", "etcd.tls.key");
@@ -217,8 +236,8 @@ final class FlagTranslation {
             set(NodeSetting.ELECTION_TICKS.key(), Math.max(2, (electionMs > 0 ? electionMs : 1000) / tickMs));
         }
         final String progress = "watch-progress-notify-interval";
-        setPositive(
-                "etcd.watch.progress.s", Math.max(seconds(progress, "ns"), seconds("experimental-" + progress, "ns")));
+        final long experimentalS = seconds("experimental-" + progress, "ns");
+        setPositive("etcd.watch.progress.s", flags.containsKey(progress) ? seconds(progress, "ns") : experimentalS);
         final String mode = take("auto-compaction-mode", "periodic");
         switch (mode) {
             case "periodic" -> setPositive("etcd.compaction.keep.s", seconds("auto-compaction-retention", "h"));
@@ -228,8 +247,10 @@ final class FlagTranslation {
     }
 
     private void explain(final String flag, final String value) {
-        final String text = "--" + flag + "=" + (flag.contains("password") ? "..." : value);
-        if (NEEDLESS.matcher(flag).matches() || value.matches("false|off")) {
+        final String text = EtcdFlags.describe(flag, value);
+        if (NEEDLESS.matcher(flag).matches()
+                || value.matches("false|off")
+                || (flag.equals("feature-gates") && NEEDLESS_GATE.matcher(value).matches())) {
             lines.add("# Not needed: " + text);
         } else {
             warn("not translated: " + text + "; "
@@ -237,14 +258,20 @@ final class FlagTranslation {
                             .filter(advice -> flag.matches(advice.getKey()))
                             .map(Map.Entry::getValue)
                             .findFirst()
-                            .orElse("Balsa has no such setting"));
+                            .orElse(
+                                    EtcdFlags.isKnown(flag)
+                                            ? "Balsa has no such setting"
+                                            : "etcd 3.4 to 3.6 have no such flag"));
         }
     }
 
     private String take(final String flag, final String defaultValue) {
         final String value = Objects.requireNonNullElse(flags.remove(flag), defaultValue);
-        if (value.contains("$")) {
-            throw bad(flag, value, "its value without variables");
+        if (value.equals("true") && flag.matches(".*-(dir|file|urls|cluster|token)")) {
+            throw bad(flag, "", "a value after it");
+        }
+        if (UNRESOLVED.matcher(value).find()) {
+            throw bad(flag, value, "its value without variables, in the file or after --");
         }
         return value;
     }
@@ -282,7 +309,7 @@ final class FlagTranslation {
 
     private List<Url> urls(final String flag, final String defaultValue) {
         final List<Url> urls = new ArrayList<>();
-        for (final String text : take(flag, defaultValue).split(",", -1)) {
+        for (final String text : items(take(flag, defaultValue))) {
             if (text.startsWith("unix")) {
                 warn("not translated: " + text + " in --" + flag + "; Balsa listens only on TCP");
             } else {
@@ -290,6 +317,13 @@ final class FlagTranslation {
             }
         }
         return urls.isEmpty() ? List.of(url(flag, defaultValue)) : urls;
+    }
+
+    private static List<String> items(final String list) {
+        return Stream.of(list.split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 
     private static Url url(final String flag, final String text) {
@@ -330,6 +364,7 @@ final class FlagTranslation {
     }
 
     private static IllegalArgumentException bad(final String flag, final String value, final String expected) {
-        return new IllegalArgumentException("bad flag of etcd: --" + flag + "=" + value + "; write " + expected);
+        return new IllegalArgumentException(
+                "bad flag of etcd: " + EtcdFlags.describe(flag, value) + "; write " + expected);
     }
 }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "  balsa translate /etc/kubernetes/manifests/etcd.yaml > node.properties",
+            "  balsa translate compose.yaml -- --name etcd2 > node.properties",
             "  balsa translate -- --name a --initial-cluster a=http://10.0.0.1:2380 > node.properties",
             "  balsa node --config node.properties --check"
         })
@@ -44,7 +45,7 @@ public final class TranslateCommand implements Runnable {
     @Parameters(
             paramLabel = "[FILE] [-- FLAG...]",
             hideParamSyntax = true,
-            description = "etcd's YAML file, a file with ETCD_* variables, or the manifest of etcd's pod;"
+            description = LaunchFile.KINDS + ";"
                     + " default: the ETCD_* variables of this process. Flags of etcd override them.")
     private List<String> words = new ArrayList<>();
 
@@ -63,28 +64,27 @@ public final class TranslateCommand implements Runnable {
         final int flagCount = typed.contains("--") ? typed.size() - typed.indexOf("--") - 1 : 0;
         final boolean hasFile = words.size() > flagCount;
         final Map<String, String> overrides = EtcdFlags.ofArguments(words.subList(hasFile ? 1 : 0, words.size()));
-        Map<String, String> flags =
-                hasFile ? EtcdFlags.ofFile(PathText.parse(words.get(0))) : EtcdFlags.ofVariables(variables);
-        if (overrides.containsKey("config-file")) {
-            // This is the command line of etcd, not a correction.
+        final EtcdLaunch launch = hasFile
+                ? new LaunchFile(PathText.parse(words.get(0)), variables, overrides).read()
+                : ofProcess(overrides);
+        final Map<String, String> flags = launch.flags();
+        // With --config-file, the words are the command line of etcd, not corrections.
+        if (overrides.getOrDefault(EtcdFlags.CONFIG_FILE, "").isEmpty()) {
             flags.putAll(overrides);
-            overrides.clear();
         }
-        final String configFile = flags.get("config-file");
-        if (configFile != null && !configFile.isEmpty()) {
-            if (flags.size() > 1) {
-                spec.commandLine()
-                        .getErr()
-                        .println("translate: like etcd, uses only the file of --config-file: given=" + flags.keySet());
-            }
-            flags = EtcdFlags.ofFile(PathText.parse(configFile));
-        } else if (flags.isEmpty() && overrides.isEmpty() && (hasFile || words.isEmpty())) {
+        final FlagTranslation translation = new FlagTranslation(flags, launch, clusterId, portOffset);
+        translation.lines().forEach(spec.commandLine().getOut()::println);
+        translation.warnings().forEach(warning -> spec.commandLine().getErr().println("translate: " + warning));
+    }
+
+    private EtcdLaunch ofProcess(final Map<String, String> overrides) {
+        final EtcdLaunch launch = new EtcdLaunch();
+        launch.variables.putAll(variables);
+        if (words.isEmpty() && !launch.hasSettings()) {
             throw new IllegalArgumentException(
                     "nothing to translate; name a file with settings of etcd, set ETCD_* variables, or write etcd's flags after --");
         }
-        flags.putAll(overrides);
-        final FlagTranslation translation = new FlagTranslation(flags, clusterId, portOffset);
-        translation.lines().forEach(spec.commandLine().getOut()::println);
-        translation.warnings().forEach(warning -> spec.commandLine().getErr().println("translate: " + warning));
+        launch.followConfigFile(overrides);
+        return launch;
     }
 }

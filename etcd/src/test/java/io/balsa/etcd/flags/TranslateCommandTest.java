@@ -97,6 +97,8 @@ final class TranslateCommandTest {
                 "--auto-compaction-mode=revision -auto-compaction-retention=9 | etcd.compaction.keep.revisions | 9",
                 "--experimental-watch-progress-notify-interval=5000000000 | etcd.watch.progress.s | 5",
                 "--watch-progress-notify-interval=200ms | etcd.watch.progress.s | 1",
+                "--experimental-watch-progress-notify-interval=9s --watch-progress-notify-interval=2s | etcd.watch.progress.s | 2",
+                "--initial-cluster=default=http://localhost:1, | members | 1=localhost:1:5001",
                 "--quota-backend-bytes=0 | etcd.quota.bytes | 2147483648",
                 "--quota-backend-bytes -1 | etcd.quota.bytes |",
                 "--max-request-bytes=33554432 | etcd.max.request.bytes | 7340032",
@@ -148,6 +150,30 @@ final class TranslateCommandTest {
                 "# ETCD_NAME=a",
                 "NAME=a",
                 "spec: {}",
+                "ETCD_ENDPOINTS=a:1\nETCD_CERT_FILE=a",
+                "DAEMON_ARGS=--data-dir --name a",
+                "[Service]\nExecStart=/bin/etcd --name=a\nEnvironmentFile=-/no/such/file",
+                "ETCD_VERSION=3.6.5",
+                "name: chart\nversion: 1",
+                "name: {{ host }}",
+                "metrics: {enabled: true}\nauth: {rootPassword: hush}",
+                "auth: \"hush\nname: a",
+                "ETCD_NAME=a\nETCD_ROOT_PASSWORD=\"hush",
+                "ETCD_NAME=a \\\n ETCD_ROOT_PASSWORD=hush",
+                "DAEMON_ARGS=--discovery-password=a hush",
+                "ETCD_INITIAL_CLUSTER=http://root:hush@a:1",
+                "ETCD_INITIAL_CLUSTER_TOKEN=$hush",
+                "[Service]\nExecStart=/bin/kube-apiserver --feature-gates=A=true",
+                "[Service]\nExecStart=/bin/etcd grpc-proxy start --data-dir=a",
+                "[Service]\nExecStart=/bin/etcd --name=a\n --discovery-password=hush",
+                "[Service]\nExecStart=/bin/etcd --name=a\nEnvironmentFile=/no/such/file",
+                "[Service]\nExecStart=/bin/etcd --data-dir=/%H",
+                "services: {app: {image: app, environment: [ETCD_NAME=a]}}",
+                "services: {a: {command: etcd --name a}, b: {command: etcd --name b}}",
+                "services: {a: {command: etcd --name a, extends: {service: b}}}",
+                "services: {a: {command: sh -c 'etcd --name a || etcd --name b'}}",
+                "kind: ClusterConfiguration\netcd: {local: {dataDir: /a}}",
+                "kind: ClusterConfiguration\netcd: {external: {}}",
                 "listen-client-urls: a:1"
             })
     void shouldRejectInvalidInputInOneLine(final String text) throws IOException {
@@ -156,7 +182,114 @@ final class TranslateCommandTest {
                 .singleElement()
                 .asString()
                 .startsWith("translate: ")
-                .contains("; ");
+                .contains("; ")
+                .doesNotContain("hush");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "headings.env",
+                "flags.service",
+                "shell.service",
+                "docker.service",
+                "compose.yaml -- --name=b",
+                "config.compose.yaml",
+                "set.yaml"
+            })
+    void shouldReadTheSameMemberFromEachKindOfFile(final String command) throws Exception {
+        final String[] words = command.split(" ", -1);
+        words[0] = Path.of(getClass().getResource("/translate/" + words[0]).toURI())
+                .toString();
+
+        assertThat(translate(Map.of("HOURS", "2"), words))
+                .as("%s", errors)
+                .containsEntry("node.id", "2")
+                .containsEntry("members", "1=one:2380:7380,2=two:2380:7380")
+                .containsEntry("data.dir", "/disk/a b-balsa")
+                .containsEntry("etcd.compaction.keep.s", "7200");
+        assertThat(errors + Files.readString(folder.resolve("node"))).doesNotContain("hush", "no volume");
+    }
+
+    @Test
+    void shouldReadTheVariablesAndDropInsOfAUnit() throws IOException {
+        Files.writeString(folder.resolve("etcd.env"), "ETCD_MAX_TXN_OPS=2\nMORE=--data-dir /new");
+        Files.writeString(
+                Files.createDirectory(folder.resolve("etcd.d")).resolve("1.conf"),
+                "[Service]\nExecStart=\nExecStart=etcd $MORE");
+
+        final String unit = file("[Service]\nEnvironmentFile=" + folder
+                + "/%p.env\nEnvironment=ETCD_NAME=%H ETCD_MAX_TXN_OPS=1\nExecStart=etcd --unsafe-no-fsync");
+
+        assertThat(translate(Map.of(), unit))
+                .containsEntry("etcd.max.txn.operations", "2")
+                .containsEntry("data.dir", "/new-balsa")
+                .doesNotContainKey("sync.policy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{max-txn-ops: '9'}", "[{name: max-txn-ops, value: '9'}]"})
+    void shouldAddTheFlagsThatKubeadmSets(final String extraArgs) throws IOException {
+        final String cluster =
+                "kind: ClusterConfiguration\ncertificatesDir: /pki\netcd: {local: {extraArgs: " + extraArgs + "}}";
+
+        final Properties settings = translate(
+                Map.of(),
+                file(cluster + "\n---\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: 10.0.0.1}"));
+
+        assertThat(settings)
+                .containsEntry("members", "1=10.0.0.1:2380:7380")
+                .containsEntry("etcd.bind", "127.0.0.1,10.0.0.1")
+                .containsEntry("etcd.tls.authorities", "/pki/etcd/ca.crt")
+                .containsEntry("tls.key", "/pki/etcd/peer.key")
+                .containsEntry("data.dir", "/var/lib/etcd/balsa")
+                .containsEntry("etcd.max.txn.operations", "9");
+        assertThat(translate(Map.of(), file(cluster), "--", "--name=a", "--initial-cluster=a=https://10.0.0.1:2380"))
+                .isEqualTo(settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/var/etcd, hostPath: {path: /fast}, /var/etcd/balsa, data.dir=/fast/balsa",
+        "/var, hostPath: {path: /fast}, /var/etcd-balsa, data.dir=/fast/etcd-balsa",
+        "/var/etcd/, emptyDir: {}, /var/etcd/balsa, ends with the pod",
+        "/var/et, hostPath: {path: /fast}, /var/etcd-balsa, no volume holds"
+    })
+    void shouldKeepTheDataOnTheVolumeOfAPod(
+            final String mount, final String volume, final String data, final String warning) throws IOException {
+        final String pod =
+                file("spec: {containers: [{command: [etcd, --data-dir=/var/etcd], volumeMounts: [{name: v, mountPath: "
+                        + mount + "}]}], volumes: [{name: v, " + volume + "}]}");
+
+        assertThat(translate(Map.of(), pod)).containsEntry("data.dir", data);
+        assertThat(errors.toString()).contains(warning);
+    }
+
+    @Test
+    void shouldKeepTheDataOnTheVolumeOfThisMachine() throws IOException {
+        final Path real = Files.createDirectory(folder.resolve("real")).toRealPath();
+        final Path link = Files.createSymbolicLink(folder.resolve("link"), real);
+
+        assertThat(translate(Map.of("ETCD_DATA_DIR", link.toString()))).containsEntry("data.dir", real + "-balsa");
+        assertThat(errors.toString()).doesNotContain("data.dir");
+        assertThat(translate(Map.of("ETCD_DATA_DIR", "/dev")))
+                .as("a mount point")
+                .containsEntry("data.dir", "/dev/balsa");
+        translate(Map.of("ETCD_DATA_DIR", real + "/missing"));
+        assertThat(errors.toString()).contains("is not visible here");
+    }
+
+    @Test
+    void shouldWarnOnlyOfTheFeatureGatesThatMatter() throws IOException {
+        translate(Map.of(), "--", "--feature-gates=InitialCorruptCheck=true,SetMemberLocalAddr=true");
+
+        assertThat(errors.toString()).contains("SetMemberLocalAddr").doesNotContain("InitialCorruptCheck");
+    }
+
+    @Test
+    void shouldRejectVariablesThatGrowWithoutBound() throws IOException {
+        assertThat(translate(Map.of(), file("A=a\n" + "A=$A$A\n".repeat(40)))).isEmpty();
+        assertThat(errors.toString()).contains("too long");
     }
 
     private String file(final String text) throws IOException {

@@ -1,0 +1,4 @@
+services:
+  store:
+    command: [etcd, --config-file, /etc/etcd.yaml, --name=ignored]
+    volumes: ["./config.yaml:/etc/etcd.yaml:ro", "data:/disk"]
