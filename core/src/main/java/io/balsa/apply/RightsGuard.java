@@ -8,8 +8,9 @@ import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public final class RightsGuard {
     /** Whether the log was whole at the last commit. */
     private boolean wasWhole = true;
 
-    private @Nullable ExpandableArrayBuffer concealed;
+    private @Nullable UnsafeBuffer concealed;
 
     RightsGuard(
             final StateMachine stateMachine,
@@ -103,8 +104,8 @@ public final class RightsGuard {
                 || !machine.hasSecrets(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH)) {
             return null;
         }
-        if (concealed == null) {
-            concealed = new ExpandableArrayBuffer();
+        if (concealed == null || concealed.capacity() < length) {
+            concealed = new UnsafeBuffer(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
         }
         concealed.putBytes(0, buffer, offset, length);
         machine.conceal(concealed, HEAD_LENGTH, length - HEAD_LENGTH);

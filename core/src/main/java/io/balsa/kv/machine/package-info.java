@@ -11,6 +11,7 @@
  *   KvChangeFeed   changes since a revision
  *   KvAccess       users, their tokens, and what their roles permit (KvRights)
  *     KvPermits    the rights that each operation needs; KvTokens, KvCallers and KvDenials tell known clients from unknown ones
+ *     KvGuard      keeps secrets out of the log; GatewayKeys and GatewayTokens identify gateways; KvLoginKeys replaces logged keys
  *   KvAlarms       alarms that clients have raised
  * </pre>
  */
