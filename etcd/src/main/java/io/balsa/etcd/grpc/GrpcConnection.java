@@ -7,8 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -76,8 +74,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private final NanoClock clock;
     private final GrpcServer server;
     final Channel channel;
-    private final DefaultHttp2FrameReader reader =
-            new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_DECODED_HEADER_BYTES));
+    private final FrameReader reader = new FrameReader(MAX_DECODED_HEADER_BYTES);
     private final Frames listener = new Frames();
     private final IntObjectMap<GrpcStream> streams = new IntObjectHashMap<>();
     private final AtomicBoolean isSweepRequested = new AtomicBoolean();
