@@ -8,7 +8,9 @@ import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ public final class RightsGuard {
     private long doubtedUntilIndex;
     /** Whether the log was whole at the last commit. */
     private boolean wasWhole = true;
+
+    private @Nullable UnsafeBuffer concealed;
 
     RightsGuard(
             final StateMachine stateMachine,
@@ -61,6 +65,11 @@ public final class RightsGuard {
         }
     }
 
+    /** Returns the guard of the state machine, or null. Any thread may call this. */
+    public @Nullable StateGuard machine() {
+        return machine;
+    }
+
     /** Returns whether the node may answer from its state without asking the leader. */
     public boolean areRightsTrusted() {
         final long neededIndex = wasWhole ? doubtedUntilIndex : durableIndex.getAsLong();
@@ -83,6 +92,30 @@ public final class RightsGuard {
         }
         final String user = Objects.requireNonNullElse(sessions.ownerOf(sessionId), "");
         return machine.screen(user, version.inForce(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+    }
+
+    /**
+     * Returns a copy of the payload of a command's entry without its secrets, or null if it has none; see {@link StateGuard#conceal}. The
+     * copy starts at offset 0, and is valid until the next call. The entry must be applied with the version that is active now.
+     */
+    public @Nullable DirectBuffer conceal(final DirectBuffer buffer, final int offset, final int length) {
+        if (machine == null
+                || version.inForce() < machine.concealsSince()
+                || !machine.hasSecrets(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH)) {
+            return null;
+        }
+        if (concealed == null || concealed.capacity() < length) {
+            concealed = new UnsafeBuffer(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+        }
+        concealed.putBytes(0, buffer, offset, length);
+        machine.conceal(concealed, HEAD_LENGTH, length - HEAD_LENGTH);
+        return concealed;
+    }
+
+    void onVersion(final int previous) {
+        if (machine != null) {
+            machine.onVersion(previous, version.inForce());
+        }
     }
 
     /** Returns whether the applied entries are known to contain no copy of a command. */

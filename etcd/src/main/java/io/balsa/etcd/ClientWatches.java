@@ -183,7 +183,7 @@ final class ClientWatches implements AutoCloseable {
         }
 
         boolean isAllowed() {
-            return KvCallers.of(state).mayRead(tokenBytes, range);
+            return KvCallers.of(state).mayRead(tokenBytes == null ? null : access.tokenFor(tokenBytes), range);
         }
 
         @Override
@@ -199,6 +199,11 @@ final class ClientWatches implements AutoCloseable {
         @Override
         public void onCompacted(final long oldestRevision) {
             watcher.onCompacted(oldestRevision);
+        }
+
+        @Override
+        public void onFailed(final Throwable thrown) {
+            watcher.onRefused(EtcdError.statusOf(thrown));
         }
 
         @Override

@@ -7,8 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -26,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,10 +71,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
     final FrameWriter frames;
     final SendScheduler scheduler;
     final FloodGuard floods;
+    private final NanoClock clock;
     private final GrpcServer server;
     final Channel channel;
-    private final DefaultHttp2FrameReader reader =
-            new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_DECODED_HEADER_BYTES));
+    private final FrameReader reader = new FrameReader(MAX_DECODED_HEADER_BYTES);
     private final Frames listener = new Frames();
     private final IntObjectMap<GrpcStream> streams = new IntObjectHashMap<>();
     private final AtomicBoolean isSweepRequested = new AtomicBoolean();
@@ -86,16 +85,17 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private boolean isStopping;
     private boolean hasEnded;
 
-    GrpcConnection(final GrpcServer server, final Channel channel) {
+    GrpcConnection(final GrpcServer server, final Channel channel, final NanoClock clock) {
+        this.clock = clock;
         this.server = server;
         this.channel = channel;
         frames = new FrameWriter(channel);
         scheduler = new SendScheduler(channel, frames);
-        floods = new FloodGuard(channel.eventLoop().ticker());
+        floods = new FloodGuard(clock);
     }
 
     long nanoTime() {
-        return channel.eventLoop().ticker().nanoTime();
+        return clock.nanoTime();
     }
 
     /** Runs a task on the thread of the connection, after all earlier tasks. */
