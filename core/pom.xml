@@ -360,8 +360,6 @@
             <include>io/balsa/statemachine/TimedStateMachine.java</include>
             <include>io/balsa/statemachine/Timers.java</include>
             <include>io/balsa/statemachine/UnknownVersionException.java</include>
-            <include>io/balsa/statemachine/UsesEvents.java</include>
-            <include>io/balsa/statemachine/UsesTimers.java</include>
             <include>io/balsa/tls/TlsConfig.java</include>
             <include>io/balsa/tls/TlsMode.java</include>
             <include>io/balsa/typed/*.java</include>

@@ -6,7 +6,7 @@ import java.lang.System.Logger.Level;
 /**
  * Reports what a callback of the application has thrown on a thread of Balsa, where no caller can catch it.
  *
- * <p>Catch {@link Throwable} around every such callback. Kotlin throws checked exceptions without declaring them, and its {@code TODO()}
+ * <p>Catch {@link Throwable} around every such callback. Kotlin throws checked exceptions without declaring them, and a failed assertion
  * throws an {@link Error}.
  *
  * <p>Threading: any thread.

@@ -2,7 +2,7 @@ package io.balsa.statemachine;
 
 /**
  * A state machine that is notified when client sessions open and end. It can hold something for a client, such as a lock, and release it
- * when the session ends.
+ * when the session ends. To send events, override {@link #useEvents}.
  *
  * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns of a new session before the session's first
  * command. It learns of the end of a session after the session's last command. Like a command, each such notification happens at the same
@@ -12,7 +12,7 @@ package io.balsa.statemachine;
  * <p>Closing a client also closes its session. If the client's process or connection ends before the client is closed, the session remains
  * open. The client can then reconnect and continue the session. To release something after a time, use a {@link TimedStateMachine} as well.
  */
-public interface SessionStateMachine extends StateMachine, UsesEvents {
+public interface SessionStateMachine extends StateMachine {
     /**
      * Returns the first command version in which this state machine tracks sessions. If an earlier build did not track them, return the new
      * {@link #commandVersion}. When that version becomes active, {@link #onSessionOpened} is called for each open session. The default is

@@ -95,6 +95,21 @@ public interface StateMachine extends AutoCloseable {
      */
     default void onBatchEnd(final long appliedIndex) {}
 
+    // The next two methods are here so that a base class can implement them for its subclasses. Kotlin rejects a
+    // class that inherits the same method from two unrelated types.
+
+    /**
+     * Gives a {@link TimedStateMachine} the clock and the timers. Called once, before {@link #loadSnapshot} and before all methods of that
+     * interface. Never called for other state machines. The default does nothing.
+     */
+    default void useTimers(final Timers timers) {}
+
+    /**
+     * Gives a {@link SessionStateMachine} an object with which it can send events. Called once, before {@link #loadSnapshot} and before all
+     * methods of that interface. Never called for other state machines. The default does nothing.
+     */
+    default void useEvents(final Events events) {}
+
     /**
      * Returns whether a command may be added to the log. The leader calls this before it replicates the command. If the result is false, the
      * leader rejects the command, as it does for a full disk. Use this method to reject commands when little memory is left. After the commit it

@@ -2,11 +2,11 @@ package io.balsa.statemachine;
 
 /**
  * A state machine that uses the clock of the cluster. {@link CommittedCommand#timeMs} returns the time at which the leader accepted a
- * command. When a timer expires, the node calls {@link #onTimer}.
+ * command. When a timer expires, the node calls {@link #onTimer}. To schedule timers, override {@link #useTimers}.
  *
  * <p>A state machine must not use the clock of its own machine, because each node applies a command at a different time.
  */
-public interface TimedStateMachine extends StateMachine, UsesTimers {
+public interface TimedStateMachine extends StateMachine {
     /**
      * Returns the first command version in which this state machine uses the clock. If an earlier build did not use the clock, return the new
      * {@link #commandVersion}. The clock then starts when that version becomes active. The default is 0, for a service that has always used the

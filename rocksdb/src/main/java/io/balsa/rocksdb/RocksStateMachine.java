@@ -9,8 +9,6 @@ import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
-import io.balsa.statemachine.UsesEvents;
-import io.balsa.statemachine.UsesTimers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -30,7 +28,7 @@ import org.rocksdb.Options;
  *
  * <p>Threading: called by one thread at a time. Errors: a callback that throws an exception leaves no change. A disk error stops the replica.
  */
-public abstract class RocksStateMachine implements DiskStateMachine, UsesTimers, UsesEvents {
+public abstract class RocksStateMachine implements DiskStateMachine {
     private static final long DEFAULT_MEMORY_BYTES = 256 << 20;
 
     final CallBatch calls = new CallBatch();

@@ -327,6 +327,7 @@ class ServiceMachine implements SessionStateMachine {
         return timed().timeStepMs();
     }
 
+    @Override
     public final void useTimers(final Timers newTimers) {
         timers.connect(newTimers);
         timed().useTimers(timers);
