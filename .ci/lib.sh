@@ -99,6 +99,10 @@ install_missing() {
   unpack_reference_etcd || echo "the reference version of etcd is not available: the tests use the etcd of this system"
   command -v etcd >/dev/null || unpack etcd-server || echo "no etcd: neither its adapter nor the comparison with it is tested"
   command -v etcdctl >/dev/null || unpack etcd-client || echo "no etcdctl: snapshots for etcd are not tested"
+  command -v protoc >/dev/null || install protobuf-compiler
+  command -v go >/dev/null || install golang-go
+  [ -d /usr/share/gocode/src/go.etcd.io/etcd ] || install golang-etcd-server-dev
+  [ -d /usr/share/gocode/src/go.etcd.io/etcd/version ] || echo "no source of etcd 3.4: groups with etcd's Raft are not tested"
   if [ "$(id -u)" = 0 ]; then
     command -v ssh >/dev/null || install openssh-client
     command -v ip >/dev/null || install iproute2

@@ -27,14 +27,13 @@ final class ChangeLayout {
         final MembershipChange change = confChange.change();
         if (confChange.isV1()) {
             out.number(1, confChange.id());
-            Step.of(change, 0).write(out, format, V1_STEP_FIELD);
-            out.bytes(4, confChange.context());
+            Step.of(change, 0).write(out, format, V1_STEP_FIELD, confChange.context());
             return;
         }
         out.number(1, TRANSITIONS.indexOf(change.transition()));
         for (int i = 0; i < change.operationCount(); i++) {
             final Step step = Step.of(change, i);
-            out.nested(2, nested -> step.write(nested, format, V2_STEP_FIELD));
+            out.nested(2, nested -> step.write(nested, format, V2_STEP_FIELD, FieldReader.NO_BYTES));
         }
         out.bytes(3, confChange.context());
     }
@@ -89,12 +88,17 @@ final class ChangeLayout {
             return new Step(change.operation(i), change.nodeId(i));
         }
 
-        void write(final FieldWriter out, final WireFormat format, final int firstField) throws IOException {
-            if (format == WireFormat.ERAFTPB && operation == Operation.UPDATE) {
-                out.numberEvenIfZero(UPDATED_NODE_FIELD, nodeId);
-            } else {
-                out.number(firstField, operationsOf(format).indexOf(operation));
+        /** Only version 1 has a context here. The fields are in ascending order, so the data equals that of generated code. */
+        void write(final FieldWriter out, final WireFormat format, final int firstField, final byte[] context)
+                throws IOException {
+            final int number = operationsOf(format).indexOf(operation);
+            if (number >= 0) {
+                out.number(firstField, number);
                 out.number(firstField + 1, nodeId);
+            }
+            out.bytes(4, context);
+            if (number < 0) {
+                out.numberEvenIfZero(UPDATED_NODE_FIELD, nodeId);
             }
         }
 

@@ -115,6 +115,13 @@ class WireFormatTest {
     }
 
     @Test
+    void shouldDecodeChangeWithMillionOperations() {
+        final Entry entry = WireFormat.RAFTPB.decodeEntry(bytes("0802 22 80808001" + "1200".repeat(1 << 20)));
+
+        assertThat(entry.confChange().change().operationCount()).isEqualTo(1 << 20);
+    }
+
+    @Test
     void shouldRejectTooManyMembers() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WireFormat.RAFTPB.decodeSnapshot(bytes("1245 0a43 0a41" + "01".repeat(65))))
