@@ -122,6 +122,12 @@ final class Inbox {
 
     private void onAppendResponse(final Message m) {
         if (m.requestSnapshot() > 0) {
+            // raft-rs also answers heartbeats with this request, and a paused leader waits for such an answer.
+            // Without a snapshot, the leader must stay paused: each append would cause the next request.
+            if (raft.isLeader()
+                    && log.snapshot(Math.max(m.requestSnapshot(), raft.status().baseIndex())) != null) {
+                raft.onHeartbeatReply(m.from(), m.term(), 0);
+            }
             raft.onSnapshotRequest(m.from(), m.term(), m.requestSnapshot());
         } else {
             raft.onAppendReply(m.from(), m.term(), m.reject(), m.index(), m.rejectHint(), m.logTerm(), 0);

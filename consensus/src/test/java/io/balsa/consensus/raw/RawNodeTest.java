@@ -198,6 +198,29 @@ class RawNodeTest extends ThreeNodes {
     }
 
     @Test
+    void shouldSendRequestedSnapshotWhenFollowerAnswersNothingElse() {
+        final int[] none = {};
+        final TestNode node = new TestNode(
+                RaftConfig.builder(1).build(), Membership.of(new int[] {1}, none, new int[] {2}, none, false));
+        node.raw.campaign();
+        node.work();
+        final Message request = Message.builder(MessageType.APPEND_RESPONSE)
+                .from(2)
+                .to(1)
+                .term(1)
+                .reject(true)
+                .requestSnapshot(1)
+                .build();
+        node.raw.step(request);
+        assertThat(node.sent()).isEmpty();
+
+        node.compact();
+        node.raw.step(request);
+
+        assertThat(node.sent()).extracting(Message::type).containsExactly(MessageType.SNAPSHOT);
+    }
+
+    @Test
     void shouldRefuseWitnessesAndZones() {
         assertThatThrownBy(() ->
                         ConfChange.of(MembershipChange.builder().addWitness(4).build()))
