@@ -1,10 +1,16 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientException;
 import io.balsa.disk.Disk;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.monitoring.Metric;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
@@ -22,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +85,57 @@ class NodeMonitoringTest {
             assertThat(get("/readyz")).startsWith("HTTP/1.1 503 ").contains("the node knows no leader: term=");
             assertThat(get("/livez")).startsWith(OK);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSayWhyWritesFailWhileItIsReady(final boolean isHost) {
+        final Member self = new Member(1, "127.0.0.1", Ports.free(), Ports.free());
+        final NodeConfig config = NodeConfig.builder()
+                .clusterId(7)
+                .nodeId(1)
+                .members(self)
+                .dataDirectory(directory)
+                .set(NodeSetting.SEGMENT_BYTES, 1 << 20)
+                .set(NodeSetting.MONITORING_PORT, port)
+                .build();
+        if (isHost) {
+            try (RaftHost host = RaftHost.launch(config, groupId -> new NearlyFull())) {
+                TestHosts.await(host.create(1, 1));
+                assertShowsRejection(host.group(1).client());
+            }
+        } else {
+            try (RaftNode node = RaftNode.launch(config, new NearlyFull());
+                    BalsaClient client = BalsaClient.of(node)) {
+                assertShowsRejection(client);
+            }
+        }
+    }
+
+    private void assertShowsRejection(final BalsaClient client) {
+        assertThatThrownBy(() -> client.command(new byte[2])).isInstanceOf(ClientException.class);
+        Spin.until(() -> get("/readyz").matches("(?s)" + OK + ".*writes.*had no room for the last command.*"));
+
+        client.command(new byte[1]);
+        assertThat(get("/readyz")).doesNotContain("no room");
+    }
+
+    private static final class NearlyFull implements StateMachine {
+        @Override
+        public boolean canTake(
+                final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+            return length == 1;
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {}
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void close() {}
     }
 
     @Test

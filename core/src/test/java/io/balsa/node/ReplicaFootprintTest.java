@@ -8,10 +8,13 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
+import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,12 +31,23 @@ class ReplicaFootprintTest {
     private static final long MOST_IDLE_BYTES = 14 << 10;
     private static final long MOST_USED_BYTES = 15 << 10;
 
-    @TempDir
-    private Path root;
-
+    /** Uses a JVM of its own, in which no earlier test can release or take memory. */
     @Test
     @Thorough
-    void shouldKeepIdleAndUsedReplicasSmall() throws JMException {
+    void shouldKeepIdleAndUsedReplicasSmall(@TempDir final Path root) throws IOException, InterruptedException {
+        final Process child = new ProcessBuilder(ChildJvm.command(
+                        List.of("-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0"),
+                        ReplicaFootprintTest.class,
+                        root.toString()))
+                .redirectErrorStream(true)
+                .start();
+        child.getInputStream().transferTo(System.out);
+
+        assertThat(child.waitFor()).isZero();
+    }
+
+    public static void main(final String[] args) throws JMException {
+        final Path root = Path.of(args[0]);
         try (TestHosts hosts = new TestHosts(root, HOSTS, (hostId, groupId) -> new Stateless(), config -> config)) {
             // The first groups fill the pools of the hosts.
             create(hosts, 0);
