@@ -109,8 +109,8 @@ final class EtcdPeer implements Peer {
                 default -> throw program.failure(line);
             }
         }
-        // A removed leader of etcd stays leader, and drops all proposals. Its owner must stop it.
-        if (machine.isLeader() && !machine.members.contains(machine.id)) {
+        // A removed or demoted leader of etcd stays leader. It drops proposals or panics, so its owner must stop it.
+        if (machine.isLeader() && !machine.members.isVoter(machine.id)) {
             start();
         }
     }

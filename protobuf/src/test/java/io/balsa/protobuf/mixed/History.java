@@ -1,5 +1,6 @@
 package io.balsa.protobuf.mixed;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
@@ -102,6 +103,7 @@ final class History {
     void onDelivered(final Message m) {
         trace(m.toString());
         if (m.type() == MessageType.VOTE && m.context().length > 0) {
+            assertThat(m.context()).asString(UTF_8).isEqualTo("CampaignTransfer");
             ballots.add(new Ballot(m.type(), m.term(), m.from()));
         } else if ((m.type() == MessageType.VOTE_RESPONSE || m.type() == MessageType.PRE_VOTE_RESPONSE)
                 && !m.reject()
