@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The operations that Balsa needs from a file system.
@@ -43,12 +44,13 @@ public interface Disk {
     boolean isDirectory(Path path);
 
     /**
-     * Returns whether the path is an ordinary file. Opening a pipe or a device may block.
+     * Returns a test for files that can be opened without harm. Opening a pipe or a device may block. Closing a file that this process
+     * already has open releases its locks on that file.
      *
      * @hidden only the node uses it
      */
-    default boolean isFile(final Path path) {
-        return exists(path) && !isDirectory(path);
+    default Predicate<Path> safeToOpen() {
+        return path -> exists(path) && !isDirectory(path);
     }
 
     /** Returns the files and directories in a directory, sorted by name. */

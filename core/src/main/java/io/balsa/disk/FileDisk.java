@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -82,8 +84,23 @@ public final class FileDisk implements Disk {
 
     /** @hidden only the node uses it */
     @Override
-    public boolean isFile(final Path path) {
-        return Files.isRegularFile(path);
+    public Predicate<Path> safeToOpen() {
+        final Set<Object> open = new HashSet<>();
+        try {
+            list(Path.of("/proc/self/fd")).forEach(descriptor -> open.add(keyOf(descriptor)));
+        } catch (final IOException e) {
+            // Only Linux has this list.
+        }
+        return path -> Files.isRegularFile(path) && !open.contains(keyOf(path));
+    }
+
+    /** Returns what identifies a file under any of its names. */
+    private static Object keyOf(final Path file) {
+        try {
+            return Objects.requireNonNullElse(Files.getAttribute(file, "fileKey"), file);
+        } catch (final IOException e) {
+            return file;
+        }
     }
 
     @Override

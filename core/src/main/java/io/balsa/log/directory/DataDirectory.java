@@ -377,7 +377,7 @@ public final class DataDirectory implements AutoCloseable {
         return hasTerm(disk, path, identity) || hasEntries(disk, path, identity, config);
     }
 
-    private static boolean hasTerm(final Disk disk, final Path path, final StorageIdentity identity) {
+    static boolean hasTerm(final Disk disk, final Path path, final StorageIdentity identity) {
         return StateFile.HARD_STATE.inspect(disk, path, identity).stream()
                 .anyMatch(slot -> slot == null || slot.term() > 0);
     }

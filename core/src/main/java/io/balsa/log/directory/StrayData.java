@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,11 @@ public final class StrayData {
     private static final Set<String> OWN_FOLDERS =
             Set.of(Damage.LOG_DIRECTORY, Damage.LOOPS_DIRECTORY, Damage.SNAPSHOT_DIRECTORY, "groups", "state");
 
+    /** The other entries that a node creates, also under temporary names. */
+    private static final Pattern OWN_ENTRY =
+            Pattern.compile("LOCK|(node\\.id|hard-state|catch-up|membership|origin|peers|addresses)(\\.\\w+)?|"
+                    + LogRepair.DAMAGED + ".*");
+
     private static final int BOLT_MAGIC = 0xED0C_DAED;
     private static final int BOLT_MAGIC_OFFSET = 16;
 
@@ -48,8 +54,10 @@ public final class StrayData {
     /** A database in any other folder may be the application's own, which it opens before the node. */
     private static final Pattern TABLE_PATH = Pattern.compile("((groups/\\d+/)?state/)?\\d+\\.sst");
 
-    private static final Pattern PACKED_PATH =
-            Pattern.compile("(?!.*\\.(log|txt|md)\\b)[^/]*\\.(tar|tgz|gz|zip|zst|xz|bz2|lz4)");
+    /** In a subfolder, only a name that suggests a backup counts. */
+    private static final Pattern PACKED_PATH = Pattern.compile("(?i)(?!.*\\b(log|txt|md|readme|notes|certs|pki|tls)\\b)"
+            + "([^/]*|.*(etcd|snap|backup|\\.db).*)\\.(tar|tgz|gz|zip|zst|xz|bz2|lz4|gpg|age)");
+
     private static final Pattern BACKUP_PATH =
             Pattern.compile("(.*/)?(member|node-\\d+|host-\\d+|data|.*\\.(db|snap|snapshot|backup))");
 
@@ -75,25 +83,43 @@ public final class StrayData {
 
     private final Disk disk;
     private final Path root;
+    private final boolean hasOwner;
+    private final Predicate<Path> safeToOpen;
     private final StoredRecord record = new StoredRecord();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    private StrayData(final Disk disk, final Path root) {
+    private StrayData(final Disk disk, final Path root, final boolean hasOwner) {
         this.disk = disk;
         this.root = root;
+        this.hasOwner = hasOwner;
+        safeToOpen = disk.safeToOpen();
     }
 
-    /** Checks the data directory of a node or host before it is opened. A directory that has an owner always passes. */
+    /** Checks the data directory of a node or host before it is opened. A node counts as new until its first election. */
     public static void refuseIfNew(final Disk disk, final Path directory) {
         if (!disk.exists(IdentityFile.pathIn(directory))) {
             DataDirectory.refuseLeftovers(disk, directory, IdentityFile.pathIn(directory));
             refuse(disk, directory);
+        } else if (isUnusedWithOtherFiles(disk, directory)) {
+            new StrayData(disk, directory, true).lookInside();
+        }
+    }
+
+    private static boolean isUnusedWithOtherFiles(final Disk disk, final Path directory) {
+        try {
+            return disk.exists(StateFile.HARD_STATE.pathIn(directory))
+                    && !disk.list(directory).stream().map(StrayData::nameOf).allMatch(StrayData::isOwn)
+                    && !DataDirectory.hasTerm(
+                            disk, directory, IdentityFile.read(disk, directory).identity());
+        } catch (final IOException | StorageException e) {
+            // Opening the directory reports or repairs this.
+            return false;
         }
     }
 
     /** Throws a {@link StorageException} if a folder holds such data, or is inside a data directory. The folder need not exist. */
     public static void refuse(final Disk disk, final Path folder) {
-        final StrayData search = new StrayData(disk, folder);
+        final StrayData search = new StrayData(disk, folder, false);
         search.lookAbove();
         if (disk.isDirectory(folder)) {
             search.lookInside();
@@ -136,6 +162,9 @@ public final class StrayData {
     private @Nullable Kind visit(final Path path, final Queue<Path> waiting) {
         final Path relative = root.relativize(path);
         final String name = relative.toString().replace('\\', '/');
+        if (hasOwner && isOwn(name)) {
+            return null;
+        }
         if (ETCD_PATH.matcher(name).matches()) {
             return Kind.ETCD;
         }
@@ -146,7 +175,7 @@ public final class StrayData {
                         .limit(MOST_ENTRIES - waiting.size())
                         .forEach(waiting::add);
             }
-            return disk.isFile(path) ? kindOfFile(path, name) : null;
+            return safeToOpen.test(path) ? kindOfFile(path, name) : null;
         } catch (final IOException e) {
             // For example, only etcd's own user may read etcd's folders and snapshots.
             return BACKUP_PATH.matcher(name).matches() ? Kind.UNREADABLE : null;
@@ -160,7 +189,7 @@ public final class StrayData {
         if (PACKED_PATH.matcher(name).matches()) {
             return Kind.PACKED;
         }
-        // Closing a file releases all locks that this process has on it.
+        // Closing a file releases all locks that this process has on it, and not every disk knows the open files.
         if (nameOf(path).toLowerCase(Locale.ROOT).endsWith("lock")) {
             return null;
         }
@@ -176,12 +205,17 @@ public final class StrayData {
             return Kind.BACKUP;
         }
         if (record.holds(ArchiveHeadDecoder.TEMPLATE_ID, header)) {
-            return Kind.ARCHIVE;
+            // The owner's archive.dir may be here.
+            return hasOwner ? null : Kind.ARCHIVE;
         }
         if (record.holds(SegmentHeadDecoder.TEMPLATE_ID, header)) {
             return Kind.PART;
         }
         return record.buffer().getInt(BOLT_MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN) == BOLT_MAGIC ? Kind.ETCD : null;
+    }
+
+    private static boolean isOwn(final String name) {
+        return OWN_FOLDERS.contains(name) || OWN_ENTRY.matcher(name).matches();
     }
 
     private static String nameOf(final Path path) {

@@ -9,6 +9,8 @@ import io.balsa.disk.FileDisk;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.server.ServerProgram;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.format.LogConfig;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.RaftHost;
@@ -17,12 +19,16 @@ import io.balsa.testing.SmallNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +55,11 @@ class StrayDataTest {
         Files.write(place("fresh/lost+found/#12"), bolt);
         for (final String name : List.of(
                 "packed/etcd.db.gz",
+                "deep/monday/etcd.db.gz",
+                "sealed/etcd.db.gpg",
+                "fresh/README.gz",
+                "fresh/etcd-certs.tar.gz",
+                "fresh/own/pictures.zip",
                 "tables/000012.sst",
                 "fresh/README",
                 "fresh/gc.log.1.gz",
@@ -64,6 +75,8 @@ class StrayDataTest {
         "saved, any-name",
         "backups, monday",
         "packed, etcd.db.gz",
+        "deep, etcd.db.gz",
+        "sealed, etcd.db.gpg",
         "tables, 000012.sst",
         "volume, node.id",
         "volume/restored/node-1, node.id",
@@ -96,11 +109,47 @@ class StrayDataTest {
         assertThat(check("etcd/balsa")).isZero();
         assertThat(check("fresh")).isZero();
         RaftNode.launch(config("fresh"), new KvStateMachine()).close();
+        try (DataDirectory directory = open("fresh")) {
+            // The node may have stopped before its first election.
+            directory.state().store(9, 0);
+            directory.state().force();
+        }
 
         Files.copy(root.resolve("backups/monday"), root.resolve("fresh/monday"));
 
         assertThat(check("fresh")).isZero();
         RaftNode.launch(config("fresh"), new KvStateMachine()).close();
+    }
+
+    @Test
+    void shouldSearchAgainWhileTheNodeHasSeenNoElection() {
+        open("early").close();
+        assertThat(check("early")).isZero();
+
+        final Path copy = root.resolve("early/data");
+        NodeRestore.restore(new FileDisk(), root.resolve("backups/monday"), copy, 7, 1, List.of(1), bytes -> {});
+
+        assertThat(check("early")).isEqualTo(2);
+        assertThatThrownBy(() ->
+                        RaftNode.launch(config("early"), new KvStateMachine()).close())
+                .hasMessageContaining(copy.resolve("node.id").toString());
+    }
+
+    /** Closing such a file would release the application's locks on it. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldNotOpenAFileThatTheApplicationHasOpen() throws IOException {
+        final Path database = Files.copy(root.resolve("saved/any-name"), place("application/own.db"));
+        try (FileChannel channel = FileChannel.open(database, StandardOpenOption.WRITE)) {
+            channel.lock();
+
+            assertThat(check("application")).isZero();
+        }
+        assertThat(check("application")).isEqualTo(2);
+    }
+
+    private static DataDirectory open(final String directory) {
+        return DataDirectory.open(new FileDisk(), root.resolve(directory), 7, 1, 1, LogConfig.defaults());
     }
 
     private int check(final String directory) {
