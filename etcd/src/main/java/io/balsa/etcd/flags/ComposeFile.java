@@ -31,7 +31,7 @@ final class ComposeFile {
         }
         return services.fields().entrySet().stream()
                 .filter(service -> compose.mentionsEtcd(service.getKey(), service.getValue()))
-                .flatMap(service -> compose.launch(service.getValue()).stream())
+                .flatMap(service -> compose.launch(service.getKey(), service.getValue()).stream())
                 .toList();
     }
 
@@ -45,7 +45,7 @@ final class ComposeFile {
                 || EtcdFlags.hasTypical(EtcdFlags.ofVariables(environment(service)));
     }
 
-    private Optional<EtcdLaunch> launch(final YamlValue service) {
+    private Optional<EtcdLaunch> launch(final String name, final YamlValue service) {
         if (service.at("extends").exists()) {
             throw needsMerge("the service that 'extends' names");
         }
@@ -65,7 +65,8 @@ final class ComposeFile {
         }
         final List<String> words = new ArrayList<>(words(service.at("entrypoint")));
         words.addAll(words(service.at("command")));
-        return new StartCommand(launch).readContainer(expand(service.at("image").text()), words)
+        return new StartCommand(launch)
+                        .readContainer(name, expand(service.at("image").text()), words)
                 ? Optional.of(launch)
                 : Optional.empty();
     }

@@ -11,6 +11,9 @@ final class EtcdFlags {
     /** Matches variables that hold a part of a command line, such as Debian's {@code DAEMON_ARGS}. */
     static final String ARGUMENT_VARIABLE = "(DAEMON_|ETCD_)?(EXTRA_)?(ARGS|OPTS|OPTIONS|FLAGS)";
 
+    /** Matches the use of such a variable that has no value. It adds no flags. */
+    static final String UNSET_ARGUMENTS = "\\$\\{?\\w*(ARGS|OPTS|OPTIONS|FLAGS)}?";
+
     static final String CONFIG_FILE = "config-file";
 
     private static final String PREFIX = "ETCD_";
@@ -53,7 +56,8 @@ final class EtcdFlags {
 
     /** Returns a flag for a message. The value of an unknown flag is hidden, because it can be a password. */
     static String describe(final String flag, final String value) {
-        return "--" + flag + "=" + (isPrintable(flag) && !flag.endsWith("token") ? value : "...");
+        return "--" + flag + "="
+                + (isPrintable(flag) && !flag.endsWith("token") ? value.replaceAll("(?s):.*@", ":...@") : "...");
     }
 
     private static boolean isPrintable(final String flag) {
@@ -109,12 +113,16 @@ final class EtcdFlags {
                 flags.put(name + ".*", "...");
             }
         });
-        return hasTypical(flags) || flags.keySet().stream().allMatch(EtcdFlags::isKnown) ? flags : Map.of();
+        return hasTypical(flags)
+                        || flags.keySet().containsAll(List.of("name", "data-dir"))
+                        || flags.keySet().stream().allMatch(EtcdFlags::isKnown)
+                ? flags
+                : Map.of();
     }
 
     /** Adds a flag, without the passwords in its URLs. */
     private static void put(final Map<String, String> flags, final String flag, final String value) {
-        if (isKnown(flag) && value.matches("(?s).*\\s(--[a-z]|[A-Z]+_\\w+=).*")) {
+        if (isKnown(flag) && value.matches("(?s).*\\s(--[a-z]|[A-Z]+_\\w+=|[A-Z]{3,}=(?!http)).*")) {
             throw new IllegalArgumentException(
                     "the value of --" + flag + " contains another setting; check the quotes and the ends of the lines");
         }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,7 @@ final class EtcdLaunch {
     /** The flags that an image or kubeadm sets. Variables override them, and arguments override both. */
     final Map<String, String> defaults = new HashMap<>();
 
-    final Map<String, String> variables = new HashMap<>();
+    final Map<String, String> variables = new LinkedHashMap<>();
     final List<String> arguments = new ArrayList<>();
     /** The flags in etcd's YAML file. */
     final Map<String, String> settings = new HashMap<>();
@@ -58,7 +59,7 @@ final class EtcdLaunch {
         final String text = "some variables are not available here: sources=" + missingSources
                 + "; translate a file with these variables, or add their flags after --";
         if (Stream.concat(givenFlags().keySet().stream(), overrides.keySet().stream())
-                .noneMatch(flag -> flag.matches("initial-cluster|initial-advertise-.*|config-file"))) {
+                .noneMatch(flag -> flag.matches("initial-cluster|.*advertise-.*|config-file"))) {
             throw new IllegalArgumentException(text);
         }
         warnings.add(text);
@@ -92,6 +93,15 @@ final class EtcdLaunch {
             throw new IllegalArgumentException(
                     "found no setting of etcd in " + file + "; --config-file must name etcd's YAML file");
         }
+    }
+
+    /** Adds the flags in variables such as {@code ETCD_OPTS}. Call this if the command that passes them is unknown. */
+    void useArgumentVariables() {
+        variables.entrySet().stream()
+                .filter(variable -> variable.getKey().matches(EtcdFlags.ARGUMENT_VARIABLE))
+                .flatMap(variable -> ShellText.words(variable.getValue()).stream())
+                .filter(word -> !word.matches(EtcdFlags.UNSET_ARGUMENTS))
+                .forEach(arguments::add);
     }
 
     /** Adds the variables of a file that a unit or a service names. */

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 final class EtcdPaths {
     private static final String BESIDE = "-balsa";
     private static final String INSIDE = "balsa";
+    private static final String MEMBER = "member";
 
     /** @param source a path of the host, or else a description of the volume */
     private record Mount(Path target, String source, boolean isHostPath) {
@@ -72,6 +73,9 @@ final class EtcdPaths {
     /** Returns a path of the container. A path of the host would lose the data if the node runs in a container, too. */
     private Path inContainer(final String written, final Consumer<String> warnings) {
         final Path etcd = resolve(written);
+        mounts.stream()
+                .filter(inner -> inner.target.startsWith(etcd.resolve(MEMBER)))
+                .forEach(inner -> warnings.accept(ownVolume(inner.target)));
         final Mount mount = mountOf(etcd).orElse(null);
         if (mount == null) {
             warnings.accept("no volume holds etcd's directory " + written
@@ -97,6 +101,10 @@ final class EtcdPaths {
         }
         try {
             final Path real = Files.isSymbolicLink(etcd) ? etcd.toRealPath() : etcd;
+            final Path member = real.resolve(MEMBER);
+            if (Files.exists(member) && !Files.getFileStore(member).equals(Files.getFileStore(real))) {
+                warnings.accept(ownVolume(member));
+            }
             final Path parent = real.getParent();
             return parent != null && Files.getFileStore(real).equals(Files.getFileStore(parent))
                     ? beside(real)
@@ -108,6 +116,11 @@ final class EtcdPaths {
         }
     }
 
+    private static String ownVolume(final Path folder) {
+        return "etcd's folder " + folder
+                + " has a volume of its own, and data.dir is not on it; choose the volume for data.dir";
+    }
+
     private static Path beside(final Path etcd) {
         return Path.of(etcd + BESIDE);
     }
@@ -115,7 +128,7 @@ final class EtcdPaths {
     private static Path inside(final Path etcd, final Consumer<String> warnings) {
         warnings.accept(
                 "data.dir is inside etcd's directory, which is a mount point; to remove etcd's data later, delete only "
-                        + etcd.resolve("member"));
+                        + etcd.resolve(MEMBER));
         return etcd.resolve(INSIDE);
     }
 

@@ -131,6 +131,10 @@ final class FlagTranslation {
         final String ownUrls = "initial-advertise-peer-urls";
         final NavigableMap<String, Url> peers = new TreeMap<>();
         if (!flags.containsKey("initial-cluster")) {
+            if (!flags.containsKey(ownUrls)) {
+                warn(
+                        "found no peer address, so this is a single member on localhost; otherwise add: -- --initial-cluster LIST");
+            }
             peers.put(name, urls(ownUrls, "http://localhost:2380").get(0));
         }
         flags.remove(ownUrls);

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 final class KubeadmFile {
     private static final String CLUSTER = "ClusterConfiguration";
     private static final String PEER_URLS = "initial-advertise-peer-urls";
+    private static final String NO_ADDRESS = "[\\[\\]0.:]*";
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
     private KubeadmFile() {}
@@ -27,7 +28,7 @@ final class KubeadmFile {
                     "kubeadm does not start this etcd: found=etcd.external; translate the unit or the pod on each machine of etcd");
         }
         final YamlValue local = cluster.at("etcd", "local");
-        final String data = local.at("dataDir").text("/var/lib/etcd");
+        final String data = orDefault(local.at("dataDir"), "/var/lib/etcd");
         final EtcdLaunch launch = new EtcdLaunch();
         launch.paths.enterContainer("/");
         launch.paths.mountHostPath(data, PathText.parse(data));
@@ -41,11 +42,15 @@ final class KubeadmFile {
         final Map<String, String> given = launch.flags();
         given.putAll(overrides);
         addAddresses(launch.defaults, host(init, given));
-        addCertificates(launch.defaults, cluster.at("certificatesDir").text("/etc/kubernetes/pki") + "/etcd/");
+        addCertificates(launch.defaults, orDefault(cluster.at("certificatesDir"), "/etc/kubernetes/pki") + "/etcd/");
         launch.warnings.add(
                 "kubeadm's configuration lacks patches, later edits and members that have joined; compare with "
                         + MANIFEST);
         return launch;
+    }
+
+    private static String orDefault(final YamlValue value, final String ifEmpty) {
+        return value.text().isEmpty() ? ifEmpty : value.text();
     }
 
     /** Finds the document, also within the ConfigMap {@code kubeadm-config}. */
@@ -64,14 +69,15 @@ final class KubeadmFile {
     private static String host(final YamlValue init, final Map<String, String> given) {
         final String name = given.getOrDefault("name", "");
         final String urls =
-                name + "=" + given.getOrDefault(PEER_URLS, "") + "," + given.getOrDefault("initial-cluster", "");
+                name + "=" + given.getOrDefault(PEER_URLS, "") + "," + given.getOrDefault("initial-cluster", "") + ","
+                        + name + "=" + given.getOrDefault("listen-peer-urls", "");
         final Matcher own = Pattern.compile("(?:^|,)\\s*" + Pattern.quote(name) + "=https?://([^,]+):\\d")
                 .matcher(urls);
-        if (own.find()) {
+        if (own.find() && !own.group(1).matches(NO_ADDRESS)) {
             return own.group(1);
         }
         final String address = init.at("localAPIEndpoint", "advertiseAddress").text();
-        if (address.matches("[0.:]*")) {
+        if (address.matches(NO_ADDRESS)) {
             throw new IllegalArgumentException(
                     "the address of this member is missing: localAPIEndpoint.advertiseAddress; translate " + MANIFEST
                             + ", or add: -- --name NAME --initial-cluster NAME=https://HOST:2380,...");

@@ -36,7 +36,9 @@ final class PodManifest {
                 .toList();
         return new StartCommand(launch)
                         .readContainer(
-                                container.at("image").text(container.at("name").text()), words)
+                                container.at("name").text(),
+                                container.at("image").text(),
+                                words)
                 ? Optional.of(launch)
                 : Optional.empty();
     }

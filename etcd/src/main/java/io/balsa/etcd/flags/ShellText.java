@@ -15,10 +15,8 @@ import java.util.regex.Pattern;
  */
 final class ShellText {
     private static final String QUOTED = "'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.";
-    private static final Pattern TOKEN = Pattern.compile(
-            "(?<end>[;\\n&|])|\\h++|\\\\\\n|#[^\\n]*+|(?<word>(?:" + QUOTED
-                    + "|\\$\\([^)]*+\\)|`[^`]*+`|>&|[^\\h\\n;&|'\"\\\\])++)",
-            Pattern.DOTALL);
+    private static final Pattern SCRIPT_TOKEN = token(";&|");
+    private static final Pattern COMMAND_TOKEN = token("");
     private static final Pattern PART = Pattern.compile(QUOTED + "|[^'\"\\\\]++", Pattern.DOTALL);
     /** The groups are a bare name, a name in braces, its operator, and the operand. */
     private static final Pattern VARIABLE =
@@ -30,11 +28,23 @@ final class ShellText {
 
     private ShellText() {}
 
+    /** @param ends the characters that end a command, besides a line break */
+    private static Pattern token(final String ends) {
+        return Pattern.compile(
+                "(?<end>[\\n" + ends + "])|\\h++|\\\\\\n|#[^\\n]*+|(?<word>(?:" + QUOTED
+                        + "|\\$\\([^)]*+\\)|`[^`]*+`|>&|[^\\h\\n" + ends + "'\"\\\\])++)",
+                Pattern.DOTALL);
+    }
+
     /** Splits a script into commands, and those into words. The words keep their quotes. */
     static List<List<String>> commands(final String script) {
+        return split(script, SCRIPT_TOKEN);
+    }
+
+    private static List<List<String>> split(final String script, final Pattern tokens) {
         final List<List<String>> commands = new ArrayList<>();
         commands.add(new ArrayList<>());
-        final Matcher token = TOKEN.matcher(script);
+        final Matcher token = tokens.matcher(script);
         for (int at = 0; at < script.length(); at = token.end()) {
             if (!token.region(at, script.length()).lookingAt()) {
                 throw new IllegalArgumentException(
@@ -52,7 +62,7 @@ final class ShellText {
 
     /** Splits one command, which may have several lines, into words without quotes. */
     static List<String> words(final String command) {
-        return commands(command).stream()
+        return split(command, COMMAND_TOKEN).stream()
                 .flatMap(List::stream)
                 .map(word -> unquote(word, UnaryOperator.identity()))
                 .filter(word -> !word.equals(" "))
@@ -67,7 +77,11 @@ final class ShellText {
                 case '\'' -> part.substring(1, part.length() - 1);
                 case '"' ->
                     expansion.apply(part.substring(1, part.length() - 1).replaceAll("\\\\(?:\\n|([\"\\\\$]))", "$1"));
-                case '\\' -> part.substring(1).replace("\n", "");
+                // Before a letter or digit, a backslash belongs to a path of Windows.
+                case '\\' ->
+                    Character.isLetterOrDigit(part.charAt(1))
+                            ? part
+                            : part.substring(1).replace("\n", "");
                 default -> expansion.apply(part);
             };
         });

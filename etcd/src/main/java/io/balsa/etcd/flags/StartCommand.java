@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds etcd's arguments in the command of a unit or container. Follows {@code sh -c}, {@code docker run} and prefixes such as {@code nice}. */
 final class StartCommand {
     private static final String ASSIGNMENT = "(?s)\\w+=.*";
     private static final String ETCD = "etcd[-v\\d.]*(\\.exe)?";
+    private static final String REDIRECTION = "\\d?[<>]++&?";
     private static final String SHELL = "(ba|da|a)?sh";
     /** Programs and keywords that run the rest of their arguments. */
     private static final String PREFIX =
@@ -33,12 +35,12 @@ final class StartCommand {
     }
 
     /** Reads the command of a container, after its variables. Returns whether the container is a member of etcd. */
-    boolean readContainer(final String image, final List<String> words) {
+    boolean readContainer(final String name, final String image, final List<String> words) {
         if (image.matches(".*bitnami\\w*/etcd.*")) {
             launch.defaults.put("data-dir", "/bitnami/etcd/data");
             launch.defaults.put("listen-client-urls", "http://0.0.0.0:2379");
         }
-        final boolean isEtcdImage = image.matches("(.*[/-])?etcd(-a\\w+64)?([:@].*)?");
+        final boolean isEtcdImage = name.equals("etcd") || image.matches("(.*[/-])?etcd(-a\\w+64)?([:@].*)?");
         if (words.isEmpty() || words.get(0).startsWith("-")) {
             launch.arguments.addAll(words);
             return isEtcdImage
@@ -70,15 +72,17 @@ final class StartCommand {
         return false;
     }
 
-    /** Assumes that an unknown program starts etcd, if it gets etcd's settings. */
+    /** Assumes that an unknown program starts etcd, if it gets etcd's settings. A drop-in may name no program. */
     boolean readUnknown(final List<String> words) {
         final List<String> flags =
                 words.stream().dropWhile(word -> !word.startsWith("--")).toList();
         if (words.stream().anyMatch(word -> word.matches("(?s)gateway|grpc-proxy|.*etcd[cu]tl.*"))
-                || !(hasTypicalVariables()
+                || !(words.isEmpty()
+                        || hasTypicalVariables()
                         || flags.stream().anyMatch(word -> word.startsWith("--listen-client-urls")))) {
             return false;
         }
+        launch.useArgumentVariables();
         launch.arguments.addAll(flags);
         launch.warnings.add(
                 "another program or file starts etcd, and may add settings; compare with the running process");
@@ -110,7 +114,7 @@ final class StartCommand {
                 case "export" ->
                     words.stream().filter(word -> word.matches(ASSIGNMENT)).forEach(this::assign);
                 case ".", "source" ->
-                    words.stream().skip(1).limit(1).forEach(file -> launch.include(launch.paths.onHost(file), false));
+                    words.stream().skip(1).limit(1).forEach(file -> launch.include(launch.paths.onHost(file), true));
                 case "cd" -> launch.paths.workIn(words.get(words.size() - 1));
                 case "if", "case", "for", "while" ->
                     launch.warnings.add(
@@ -126,10 +130,12 @@ final class StartCommand {
         return starts == 1;
     }
 
-    /** Returns the arguments that a shell passes, up to the first redirection. */
+    /** Returns the arguments that a shell passes, without redirections. */
     private List<String> expand(final List<String> command) {
-        return command.stream()
-                .takeWhile(word -> !word.matches("(?s)\\d?[<>].*"))
+        return IntStream.range(0, command.size())
+                .filter(i -> i == 0 || !command.get(i - 1).matches(REDIRECTION))
+                .mapToObj(command::get)
+                .filter(word -> !word.matches(REDIRECTION + "(?s).*"))
                 .flatMap(word -> {
                     final String value = ShellText.unquote(word, part -> ShellText.expand(part, launch.variables));
                     return ShellText.isVariable(word) ? ShellText.words(value).stream() : Stream.of(value);
@@ -164,7 +170,7 @@ final class StartCommand {
             }
         }
         assignments.forEach(this::assign);
-        return !words.isEmpty() && readContainer(words.remove(), List.copyOf(words));
+        return !words.isEmpty() && readContainer("", words.remove(), List.copyOf(words));
     }
 
     private static String field(final String list, final String names) {

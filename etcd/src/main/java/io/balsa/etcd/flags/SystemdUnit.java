@@ -114,6 +114,11 @@ final class SystemdUnit {
         final EtcdLaunch launch = new EtcdLaunch();
         launch.paths.workIn("/");
         values("WorkingDirectory").forEach(directory -> launch.paths.workIn(directory.replaceFirst("^-", "")));
+        values("StateDirectory").forEach(folder -> launch.variables.put("STATE_DIRECTORY", "/var/lib/" + folder));
+        Stream.of("BindPaths", "RootDirectory", "RootImage")
+                .filter(key -> !values(key).isEmpty())
+                .forEach(key -> launch.warnings.add(
+                        "all paths, also data.dir, are those inside etcd's unit; compare them with its " + key));
         ShellText.words(String.join(" ", values("Environment"))).stream()
                 .map(word -> word.split("=", 2))
                 .filter(parts -> parts.length == 2)
@@ -124,8 +129,7 @@ final class SystemdUnit {
         for (final String word :
                 ShellText.words(String.join(" ", values("ExecStart")).replaceFirst("^[-+!:]+", ""))) {
             final String value = ShellText.expand(word, launch.variables);
-            // Units pass variables for further flags, which are often not set.
-            if (!value.matches("\\$\\{?\\w*(ARGS|OPTS|OPTIONS|FLAGS)}?")) {
+            if (!value.matches(EtcdFlags.UNSET_ARGUMENTS)) {
                 words.addAll(word.matches("\\$\\w+") ? ShellText.words(value) : List.of(value));
             }
         }

@@ -8,12 +8,19 @@ import java.util.regex.Pattern;
 
 /** Reads lines of the form {@code NAME=VALUE}, written for a shell, for systemd or for Compose. */
 final class VariableFile {
-    private static final Pattern IGNORED = Pattern.compile("\\h*+(\\[[^\\]]*+]\\h*+|set [-+]\\w++\\h*+)?([#;].*)?");
+    private static final Pattern IGNORED =
+            Pattern.compile("\\h*+(\\[[^\\]]*+]\\h*+|(set [-+]|export )[\\w ]++)?([#;].*)?");
     private static final Pattern NAME = Pattern.compile("\\h*+(?:export\\h++)?([\\w.]++)\\h*+=");
     /** A value, and then a comment or the end of the line. Line breaks are allowed within quotes, and after a backslash. */
     private static final Pattern VALUE = Pattern.compile(
             "((?:'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.|\\h++(?![#\\n])|[^'\"\\\\\\h\\n]++)*+)[^'\"\\n#]*+(?:#[^\\n]*+)?\\n",
             Pattern.DOTALL);
+
+    /** A value with a single quotation mark inside. For systemd and Compose, that is an ordinary character. */
+    private static final Pattern LONE_QUOTE = Pattern.compile("\\h*+([^'\"\\\\\\n#]++['\"][^'\"\\\\\\n]*+)\\n");
+    /** A variable or a command of etcd that has become a part of another value. */
+    private static final Pattern SWALLOWED =
+            Pattern.compile("(^[^'\"]*\\s|\\n\\h*+(export )?)(ETCD_\\w++=|\\S*etcd\\s++--)");
 
     private VariableFile() {}
 
@@ -26,12 +33,8 @@ final class VariableFile {
     /** Reads a file that is etcd's only source of settings. */
     static EtcdLaunch launch(final String text) {
         final EtcdLaunch launch = new EtcdLaunch();
-        parse(text).forEach((name, value) -> {
-            launch.variables.put(name, value);
-            if (name.matches(EtcdFlags.ARGUMENT_VARIABLE)) {
-                launch.arguments.addAll(ShellText.words(value));
-            }
-        });
+        launch.variables.putAll(parse(text));
+        launch.useArgumentVariables();
         return launch;
     }
 
@@ -46,18 +49,21 @@ final class VariableFile {
         while (at < text.length()) {
             final int end = text.indexOf('\n', at);
             final Matcher name = NAME.matcher(text).region(at, end);
-            final Matcher value = VALUE.matcher(text);
+            final Matcher value = LONE_QUOTE.matcher(text);
             if (IGNORED.matcher(text).region(at, end).matches()) {
                 at = end + 1;
             } else if (name.lookingAt()
-                    && value.region(name.end(), text.length()).lookingAt()) {
-                final String written = value.group(1).replaceAll("^\\h++|(?<=\\n)\\h*+#.*\\n", "");
+                    && (value.region(name.end(), text.length()).lookingAt()
+                            || value.usePattern(VALUE).lookingAt())
+                    && !SWALLOWED.matcher(value.group(1)).find()) {
+                final String written =
+                        value.group(1).replaceAll("^\\h++|(?<=\\n)\\h*+#.*\\n|;( *+export [\\w ]++)?$", "");
                 variables.put(name.group(1), ShellText.unquote(written, part -> ShellText.expand(part, variables)));
                 at = value.end();
             } else {
                 throw new IllegalArgumentException(
                         "not NAME=VALUE: line=" + text.substring(0, end).lines().count()
-                                + "; close its quotes, or end the previous line with a backslash");
+                                + "; write one variable in a line, close its quotes, or end the previous line with a backslash");
             }
         }
         return variables;

@@ -87,9 +87,11 @@ record YamlValue(@Nullable Object value) {
         if (value instanceof List) {
             for (final YamlValue item : items()) {
                 final String[] parts = item.at("name").text(item.text()).split("=", 2);
+                // Kubernetes omits an empty value.
+                final String missing = item.fields().size() == 1 ? "" : missingValue.apply(parts[0]);
                 pairs.put(
                         parts[0],
-                        parts.length == 2 ? parts[1] : item.at("value").text(missingValue.apply(parts[0])));
+                        parts.length == 2 ? parts[1] : item.at("value").text(missing));
             }
         }
         return pairs;

@@ -163,6 +163,11 @@ final class TranslateCommandTest {
                 "DAEMON_ARGS=--discovery-password=a hush",
                 "ETCD_INITIAL_CLUSTER=http://root:hush@a:1",
                 "ETCD_INITIAL_CLUSTER_TOKEN=$hush",
+                "ETCD_LISTEN_CLIENT_URLS=root:hush@a:1",
+                "ETCD_CORS=* \\\n PASSWORD=hush",
+                "ETCD_NAME=a\nexport CORES=4 ETCD_DATA_DIR=/d",
+                "ETCD_NAME=a\nCORES=4 etcd --data-dir=/d",
+                "ETCD_NAME=a\nPASSWORD='hush\nETCD_DATA_DIR=/d\n# don't edit",
                 "[Service]\nExecStart=/bin/kube-apiserver --feature-gates=A=true",
                 "[Service]\nExecStart=/bin/etcd grpc-proxy start --data-dir=a",
                 "[Service]\nExecStart=/bin/etcd --name=a\n --discovery-password=hush",
@@ -209,6 +214,61 @@ final class TranslateCommandTest {
                 .containsEntry("data.dir", "/disk/a b-balsa")
                 .containsEntry("etcd.compaction.keep.s", "7200");
         assertThat(errors + Files.readString(folder.resolve("node"))).doesNotContain("hush", "no volume");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ETCD_NAME=a\nOWNER=Bob's team\nETCD_DATA_DIR=/var/lib/r&d\n# don't edit",
+                "ETCD_ROOT_PASSWORD=hu\"sh\nETCD_DATA_DIR=/var/lib/r&d",
+                "ETCD_DATA_DIR='/var/lib/r&d'; export ETCD_DATA_DIR",
+                "ETCD_DATA_DIR='/var/lib/r&d';\nexport ETCD_NAME ETCD_DATA_DIR",
+                "ETCD_OPTS=\"$ETCD_OPTS --data-dir=/var/lib/r&d\"",
+                "name: a\ndata-dir: /var/lib/r&d\nowner: me",
+                "[Service]\nExecStart=etcd\nEnvironment=ETCD_DATA_DIR=/var/lib/r&d",
+                "[Service]\nEnvironment='ETCD_OPTS=--data-dir /var/lib/r&d'",
+                "[Service]\nExecStart=wrapper\nEnvironment=ETCD_MAX_WALS=1 ETCD_OPTS=--data-dir=/var/lib/r&d",
+                "[Service]\nStateDirectory=r&d\nExecStart=etcd --data-dir ${STATE_DIRECTORY}",
+                "[Service]\nEnvironmentFile=-/no/file\nExecStart=etcd --data-dir /var/lib/r&d --advertise-client-urls http://a:1",
+                "[Service]\nExecStart=sh -c \"etcd --name a >> log 2>&1 --data-dir '/var/lib/r&d'\"",
+                "spec: {containers: [{name: etcd, image: own/store, args: [--data-dir=/var/lib/r&d]}]}",
+                "spec: {containers: [{command: [etcd, --data-dir=/var/lib/r&d], env: [{name: ETCD_MAX_TXN_OPS}]}]}",
+                "services: {etcd: {build: ., command: --data-dir=/var/lib/r&d}}",
+                "services: {a: {command: etcd --data-dir=/var/lib/r&d}, app: {command: sh -c 'await etcd; . /no/file'}}"
+            })
+    void shouldFindTheDataDirectory(final String text) throws IOException {
+        assertThat(translate(Map.of(), file(text))).as("%s", errors).containsEntry("data.dir", "/var/lib/r&d-balsa");
+    }
+
+    @Test
+    void shouldKeepTheBackslashesOfAPath() throws IOException {
+        assertThat(translate(Map.of(), file("ETCD_DATA_DIR=D:\\etcd"))).containsEntry("data.dir", "D:\\etcd-balsa");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "log-level: info | found no peer address",
+                "services: {a: {command: etcd --data-dir=/d, volumes: [/d:/d, /fast:/d/member]}} | has a volume of its own",
+                "'[Service]\nBindPaths=/fast:/d\nExecStart=etcd --data-dir=/d' | BindPaths"
+            })
+    void shouldWarnWhereTheResultIsAGuess(final String text, final String warning) throws IOException {
+        assertThat(translate(Map.of(), file(text))).isNotEmpty();
+        assertThat(errors.toString()).contains(warning);
+    }
+
+    @Test
+    void shouldFillTheGapsOfKubeadmsConfiguration() throws IOException {
+        final String text = "kind: ClusterConfiguration\ncertificatesDir: ''\n"
+                + "etcd: {local: {dataDir: '', extraArgs: {listen-peer-urls: 'https://10.0.0.1:2380'}}}";
+
+        assertThat(translate(Map.of(), file(text)))
+                .containsEntry("members", "1=10.0.0.1:2380:7380")
+                .containsEntry("data.dir", "/var/lib/etcd/balsa")
+                .containsEntry("tls.key", "/etc/kubernetes/pki/etcd/peer.key");
+        assertThat(translate(Map.of(), file(text.replace("10.0.0.1", "0.0.0.0"))))
+                .isEmpty();
     }
 
     @Test
@@ -277,6 +337,10 @@ final class TranslateCommandTest {
                 .containsEntry("data.dir", "/dev/balsa");
         translate(Map.of("ETCD_DATA_DIR", real + "/missing"));
         assertThat(errors.toString()).contains("is not visible here");
+        Files.createSymbolicLink(real.resolve("member"), Path.of("/dev"));
+        translate(Map.of("ETCD_DATA_DIR", real.toString()));
+        Files.delete(real.resolve("member"));
+        assertThat(errors.toString()).contains("has a volume of its own");
     }
 
     @Test
