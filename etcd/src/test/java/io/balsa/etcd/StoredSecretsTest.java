@@ -131,6 +131,9 @@ final class StoredSecretsTest {
             assertEnded(ofGateway);
             clock.shift(Duration.ofHours(11).toMillis());
             write(token);
+            final byte[] otherKey = new byte[KvPasswordKeys.SALT_LENGTH + KvPasswordKeys.KEY_LENGTH];
+            final byte[] takeover = KvLogins.asUser(token, KvLogins.request(KvRequestLayout.REPLACE_KEY, otherKey));
+            assertRefused(KvStatus.PERMISSION_DENIED, () -> KvResponses.checked(client.command(takeover)));
             final byte[] renewed = KvLogins.token(client::command, client::query, "root", "pw");
             write(login("root", LOGIN_KEY));
             snapshot(nodes.get(0), renewed);

@@ -168,6 +168,10 @@ public final class KvAccess {
         if (user == null) {
             return KvStatus.INVALID_TOKEN;
         }
+        // Otherwise a token from an old backup could set a key that never expires, and lock the user out.
+        if (request.operation() == KvRequestLayout.REPLACE_KEY && tokens.isRetired(stored)) {
+            return KvStatus.PERMISSION_DENIED;
+        }
         return permit(user);
     }
 
