@@ -6,7 +6,6 @@ import io.balsa.client.request.RequestPool;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -30,7 +29,7 @@ public final class BalsaClient implements AutoCloseable {
     /** The client that has handed this one out; null if this client has its own thread. */
     private final @Nullable GroupClient groups;
 
-    private final AtomicLong wrappers = new AtomicLong();
+    private final ClientWrappers wrappers = new ClientWrappers();
 
     private BalsaClient(final ClientConfig config, final boolean endsWithoutLeader) {
         this(
@@ -253,22 +252,36 @@ public final class BalsaClient implements AutoCloseable {
     @Override
     public void close() {
         pump.holders().dropHold();
-        end();
+        wrappers.close(this).end();
     }
 
     /**
-     * Registers an object that wraps this client. That object runs the result once, instead of {@link #close}. The last one closes this client.
+     * Registers an object that wraps this client. That object sends its requests with the result, and calls {@link #removeWrapper} once.
      *
      * @hidden only {@code TypedClient} uses it
      */
-    public Runnable addWrapper() {
-        wrappers.incrementAndGet();
-        return () -> {
-            pump.holders().dropHold();
-            if (wrappers.decrementAndGet() == 0) {
-                end();
-            }
-        };
+    public BalsaClient addWrapper() {
+        // The client of a group opens its next session by itself.
+        return wrappers.add(this, () -> groups == null ? open(config) : this);
+    }
+
+    /**
+     * Closes what {@link #addWrapper} has returned, unless another wrapper uses it.
+     *
+     * @hidden only {@code TypedClient} uses it
+     */
+    public void removeWrapper() {
+        pump.holders().dropHold();
+        final BalsaClient unused = wrappers.remove();
+        if (unused != null) {
+            unused.end();
+        }
+    }
+
+    /** See {@link GroupClient#release}. */
+    void closeForAll() {
+        pump.holders().dropAllHolds();
+        end();
     }
 
     private void end() {

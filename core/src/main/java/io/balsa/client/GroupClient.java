@@ -110,6 +110,17 @@ public final class GroupClient implements AutoCloseable {
         return client;
     }
 
+    /**
+     * Ends the session with a group once its requests are answered, and releases its memory. Unlike a close, this does not wait for threads
+     * that have called {@link #group} without closing the result. No call fails: a later call opens a new session.
+     */
+    public void release(final int groupId) {
+        final BalsaClient client = find(groupId);
+        if (client != null) {
+            client.closeForAll();
+        }
+    }
+
     @Nullable
     BalsaClient find(final int groupId) {
         synchronized (clients) {

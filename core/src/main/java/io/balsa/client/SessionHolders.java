@@ -49,6 +49,11 @@ final class SessionHolders {
         }
     }
 
+    synchronized void dropAllHolds() {
+        firstHolds = 0;
+        otherHolds = 0;
+    }
+
     /** Lets the session end, unless another thread holds it. */
     synchronized boolean tryRelease() {
         wasClosed = true;

@@ -56,6 +56,11 @@ public final class KvClient implements AutoCloseable {
     /** The client that has opened the connection. All logins start from it. */
     private final KvClient withoutLogin;
 
+    /** The client whose {@link #reading} has returned this one. After a login, it is {@link #withoutLogin}. */
+    private final @Nullable KvClient parent;
+    /** Length of the chain of parents. */
+    private final int depth;
+
     private volatile boolean isReleased;
 
     KvClient(
@@ -76,8 +81,10 @@ public final class KvClient implements AutoCloseable {
             final Function<ReadMode, UnaryOperator<byte[]>> readers,
             final ReadMode mode,
             final KvConnection connection,
-            final @Nullable KvClient withoutLogin) {
-        this.withoutLogin = withoutLogin == null ? this : withoutLogin;
+            final @Nullable KvClient parent) {
+        this.parent = parent;
+        depth = parent == null ? 0 : parent.depth + 1;
+        withoutLogin = parent == null ? this : parent.withoutLogin;
         writer = commands;
         this.commands = request -> use(() -> commands.apply(request));
         this.readers = readers;
@@ -120,7 +127,7 @@ public final class KvClient implements AutoCloseable {
      * connection of this client; see {@link #close}.
      */
     public KvClient reading(final ReadMode newMode) {
-        return new KvClient(writer, readers, newMode, connection, withoutLogin);
+        return new KvClient(writer, readers, newMode, connection, this);
     }
 
     /**
@@ -483,6 +490,7 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
      */
     public KvClient login(final String name, final String password) {
+        checkOpen();
         final KvUserSession session = connection.use(
                 false,
                 () -> new KvUserSession(
@@ -512,8 +520,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Ends the watches of this client, and rejects its later calls. For a client from {@link #reading} or {@link #login}, all other clients continue.
-     * Closing the client from {@link #open} or {@link #connect} closes the session, and all clients that share it.
+     * Rejects later calls of this client. Ends its watches, and those of the clients from its {@link #reading}. For a client from
+     * {@link #reading} or {@link #login}, the calls of all other clients continue. Closing the client from {@link #open} or {@link #connect}
+     * closes the session, and all clients that share it.
      */
     @Override
     public void close() {
@@ -521,7 +530,7 @@ public final class KvClient implements AutoCloseable {
             connection.close();
         } else {
             isReleased = true;
-            connection.release(this);
+            connection.release(this::isSourceOf, depth);
         }
     }
 
@@ -530,10 +539,22 @@ public final class KvClient implements AutoCloseable {
         return request -> use(() -> reader.apply(request));
     }
 
-    private <T> T use(final Supplier<T> call) {
+    private boolean isSourceOf(final KvClient other) {
+        KvClient source = other;
+        while (source != null && source != this) {
+            source = source.parent;
+        }
+        return source != null;
+    }
+
+    private void checkOpen() {
         if (isReleased) {
             throw new ClientException("client is closed: the request was not sent");
         }
+    }
+
+    private <T> T use(final Supplier<T> call) {
+        checkOpen();
         return connection.use(withoutLogin == this, call);
     }
 

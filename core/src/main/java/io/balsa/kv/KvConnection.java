@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Closing the first client closes the connection for good. But in {@code KvClient.open(...).login(...)}, the caller can only close the
  * derived client. So that also disconnects, if nothing else seems to use the connection. If a call follows after all, it connects again.
+ * From then on, only a client that is closer to the first one disconnects.
  *
  * <p>Threading: any thread.
  */
@@ -38,8 +40,10 @@ final class KvConnection implements AutoCloseable {
 
     private final Runnable reconnect;
     private int runningCalls;
-    /** Whether only {@link #close} may disconnect. */
-    private boolean isKept;
+    /** Closing a derived client of this depth or more keeps the connection. The first client has depth 0. */
+    private int keptDepth = Integer.MAX_VALUE;
+    /** Whether a close waits for the running calls. */
+    private boolean mustDisconnect;
 
     private boolean mustReconnect;
 
@@ -56,7 +60,8 @@ final class KvConnection implements AutoCloseable {
     /** Runs a call that needs the connection. */
     <T> T use(final boolean isFirstClient, final Supplier<T> call) {
         synchronized (this) {
-            isKept |= isFirstClient || mustReconnect;
+            keptDepth = isFirstClient ? 0 : keptDepth;
+            mustDisconnect = false;
             if (mustReconnect) {
                 reconnect.run();
                 mustReconnect = false;
@@ -68,6 +73,7 @@ final class KvConnection implements AutoCloseable {
         } finally {
             synchronized (this) {
                 runningCalls--;
+                disconnectIfDue();
             }
         }
     }
@@ -84,10 +90,10 @@ final class KvConnection implements AutoCloseable {
     }
 
     /** Ends the watches of a derived client, and releases what no other client uses. */
-    synchronized void release(final KvClient derived) {
+    synchronized void release(final Predicate<KvClient> endsWatches, final int depth) {
         final Set<KvWatchHub> unused = new HashSet<>(hubs.values());
         watches.forEach((watch, client) -> {
-            if (client == derived) {
+            if (endsWatches.test(client)) {
                 watch.close();
             } else if (!watch.isClosed()) {
                 unused.remove(watch.hub());
@@ -95,7 +101,16 @@ final class KvConnection implements AutoCloseable {
         });
         unused.forEach(KvWatchHub::close);
         hubs.values().removeAll(unused);
-        if (!isKept && runningCalls == 0 && hubs.isEmpty()) {
+        if (depth < keptDepth && hubs.isEmpty()) {
+            keptDepth = depth;
+            mustDisconnect = true;
+            disconnectIfDue();
+        }
+    }
+
+    private void disconnectIfDue() {
+        if (mustDisconnect && runningCalls == 0 && hubs.isEmpty()) {
+            mustDisconnect = false;
             mustReconnect = true;
             disconnect();
         }
@@ -106,7 +121,8 @@ final class KvConnection implements AutoCloseable {
     public void close() {
         synchronized (this) {
             hubs.values().forEach(KvWatchHub::close);
-            isKept = true;
+            keptDepth = 0;
+            mustDisconnect = false;
             mustReconnect = false;
         }
         disconnect();

@@ -34,6 +34,7 @@ public final class KvWatch implements AutoCloseable {
      */
     boolean hasStarted;
 
+    /** Whether the watcher has run out of memory since the watch last advanced. */
     private boolean lackedMemory;
 
     KvWatch(
@@ -83,9 +84,7 @@ public final class KvWatch implements AutoCloseable {
     /** Calls the watcher and returns its answer. If the watcher throws, only this watch ends, and the answer is false. */
     boolean ask(final Predicate<KvWatcher> call) {
         try {
-            final boolean answer = call.test(watcher);
-            lackedMemory = false;
-            return answer;
+            return call.test(watcher);
         } catch (final Throwable e) {
             if (e instanceof OutOfMemoryError && !lackedMemory && !isClosed) {
                 // Other threads may have filled the heap, so the hub tries once more.
@@ -124,6 +123,7 @@ public final class KvWatch implements AutoCloseable {
     }
 
     void nextRevision(final long revision) {
+        lackedMemory &= revision == nextRevision;
         nextRevision = revision;
     }
 }

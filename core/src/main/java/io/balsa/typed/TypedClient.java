@@ -24,13 +24,14 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
     /**
      * Creates a client for a service.
      *
-     * @param client the underlying client; it is closed with the last typed client that uses it
+     * @param client the underlying client; it is closed with the last typed client that uses it. A later typed client then
+     *     connects again, unless {@link BalsaClient#close} was called
      * @param codecs codecs of the service
      */
     public TypedClient(final BalsaClient client, final Codecs<C, Q, R> codecs) {
-        this.client = client;
+        this.client = client.addWrapper();
         this.codecs = codecs;
-        release = client.addWrapper();
+        release = client::removeWrapper;
     }
 
     /** Sends a command, waits until it is committed and applied exactly once, and returns its result; see {@link BalsaClient#command}. */

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +40,41 @@ class KvClientTest {
         }
 
         assertThat(isClosed).isTrue();
+    }
+
+    @Test
+    void shouldDisconnectWithASharedDerivedClientAfterItsOwnWereClosed() {
+        final AtomicInteger open = new AtomicInteger(1);
+        final KvConnection connection = new KvConnection(open::decrementAndGet, open::incrementAndGet);
+
+        try (KvClient shared =
+                new KvClient(this::command, mode -> this::query, ReadMode.LOCAL, connection).reading(ReadMode.LEASE)) {
+            for (int i = 0; i < 3; i++) {
+                try (KvClient own = shared.reading(ReadMode.LOCAL)) {
+                    own.get(bytes("a"));
+                }
+            }
+            assertThat(open).hasValue(1);
+        }
+
+        assertThat(open).hasValue(0);
+    }
+
+    @Test
+    void shouldDisconnectAfterACallThatRanDuringTheClose() {
+        final AtomicBoolean isClosed = new AtomicBoolean();
+        final KvClient[] only = new KvClient[1];
+        final UnaryOperator<byte[]> closing = request -> {
+            only[0].close();
+            assertThat(isClosed).isFalse();
+            return query(request);
+        };
+        only[0] = new KvClient(this::command, closing, () -> isClosed.set(true)).reading(ReadMode.LOCAL);
+
+        only[0].get(bytes("a"));
+
+        assertThat(isClosed).isTrue();
+        assertThatThrownBy(() -> only[0].login("ann", "pw")).hasMessageContaining("closed");
     }
 
     @Test

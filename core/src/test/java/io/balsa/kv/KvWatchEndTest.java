@@ -76,6 +76,27 @@ class KvWatchEndTest {
         Spin.until(() -> healthy.changeCount.get() == 1);
     }
 
+    @Test
+    void shouldReportAWatcherThatLacksMemoryForOldChanges() {
+        put();
+        final Watcher broken = new Watcher("onChanges", new OutOfMemoryError());
+
+        client.watch(KvRange.all(), client.state().revision(), broken);
+
+        Spin.until(() -> !broken.failures.isEmpty() || broken.changeCount.get() > 2);
+        assertThat(broken.failures).hasSize(1);
+    }
+
+    @Test
+    void shouldEndTheWatchesThatWereStartedThroughAClosedClient() {
+        final KvClient derived = client.reading(ReadMode.LEASE);
+        final KvWatch watch = derived.reading(ReadMode.LOCAL).watch(KvRange.all(), healthy);
+
+        derived.close();
+
+        assertThat(watch.isClosed()).isTrue();
+    }
+
     private void put() {
         client.put(new byte[1], new byte[1]);
     }

@@ -61,6 +61,19 @@ class SharedClientsTest {
     }
 
     @Test
+    void shouldReleaseAGroupThatOtherThreadsNeverClose() {
+        try (GroupClient groups = GroupClient.open(hosts.clientAddresses())) {
+            inThreads(() -> groups.group(1).command(SessionEcho.COMMAND));
+            assertThat(machine.sessions).isNotEmpty();
+
+            groups.release(1);
+
+            Spin.until(machine.sessions::isEmpty);
+            assertThat(groups.group(1).command(SessionEcho.COMMAND)).isNotEmpty();
+        }
+    }
+
+    @Test
     void shouldFailNoCallWhenAllThreadsCloseOneObject() {
         final RaftGroup group = hosts.host(1).group(1);
         final BalsaClient client = group.client();
@@ -89,6 +102,26 @@ class SharedClientsTest {
             assertThatThrownBy(() -> first.command("c")).isInstanceOf(ClientException.class);
         }
         assertThatThrownBy(() -> shared.command(new byte[1])).hasMessageContaining("closed");
+    }
+
+    @Test
+    void shouldServeEachTypedClientUntilTheSharedClientIsClosed() {
+        final BalsaClient shared = BalsaClient.open(config(1));
+        new TypedClient<>(shared, SessionEcho.CODECS).close();
+
+        inThreads(() -> {
+            try (var client = new TypedClient<>(shared, SessionEcho.CODECS)) {
+                assertThat(client.command("a")).isEqualTo(client.command("b"));
+            }
+        });
+        Spin.until(machine.sessions::isEmpty);
+
+        try (var last = new TypedClient<>(shared, SessionEcho.CODECS)) {
+            shared.close();
+            assertThatThrownBy(() -> last.command("a")).hasMessageContaining("closed");
+        }
+        assertThatThrownBy(() -> new TypedClient<>(shared, SessionEcho.CODECS).command("a"))
+                .hasMessageContaining("closed");
     }
 
     @Test

@@ -1,0 +1,38 @@
+package io.balsa.client;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the typed clients around one {@link BalsaClient}. The last of them closes it, but another thread may be about to wrap it again.
+ * That wrapper gets a successor, unless the application has closed the client itself.
+ *
+ * <p>Threading: any thread.
+ */
+final class ClientWrappers {
+    private long count;
+    private @Nullable BalsaClient current;
+    private boolean isClosed;
+
+    /** Returns the client for a new wrapper. */
+    synchronized BalsaClient add(final BalsaClient first, final Supplier<BalsaClient> successor) {
+        if (current == null) {
+            current = first;
+        } else if (count == 0 && !isClosed) {
+            current = successor.get();
+        }
+        count++;
+        return current;
+    }
+
+    /** Returns the client to end, or null if it has further wrappers. */
+    synchronized @Nullable BalsaClient remove() {
+        return --count == 0 ? current : null;
+    }
+
+    /** Allows no further successor, and returns the client to end. */
+    synchronized BalsaClient close(final BalsaClient first) {
+        isClosed = true;
+        return current == null ? first : current;
+    }
+}
