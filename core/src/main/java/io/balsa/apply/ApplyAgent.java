@@ -14,6 +14,7 @@ import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
@@ -135,6 +136,8 @@ public final class ApplyAgent implements Agent {
         this.stateMachine = stateMachine;
         calls = new MachineCalls(stateMachine, memory.scratch());
         exceptions = calls.exceptions();
+        // First, because the command version may depend on it.
+        final StateGuard guard = stateMachine.stateGuard();
         hashes = new StateHashes(stateMachine, calls);
         if (!memory.hasGroups) {
             hashes.reserve();
@@ -151,7 +154,7 @@ public final class ApplyAgent implements Agent {
         reply = new PendingReply(egress, calls, splits, memory.replies, gatewayId);
         commandEntries = new CommandEntries(sessions, calls, version, clock, reply, splits, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
-        rights = new RightsGuard(stateMachine, sessions, version, this::appliedIndex);
+        rights = new RightsGuard(guard, sessions, version, this::appliedIndex);
         sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
         eventSender = new EventSender(
                 sessions, events, egress, stateMachine instanceof SessionStateMachine ? maxResponseLength : 0);

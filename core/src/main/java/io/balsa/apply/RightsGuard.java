@@ -4,7 +4,6 @@ import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.StateGuard;
-import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -38,11 +37,11 @@ public final class RightsGuard {
     private @Nullable UnsafeBuffer concealed;
 
     RightsGuard(
-            final StateMachine stateMachine,
+            final @Nullable StateGuard machine,
             final SessionTable sessions,
             final CommandVersion version,
             final LongSupplier appliedIndex) {
-        machine = stateMachine.stateGuard();
+        this.machine = machine;
         this.sessions = sessions;
         this.version = version;
         this.appliedIndex = appliedIndex;

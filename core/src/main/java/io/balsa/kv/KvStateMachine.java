@@ -51,6 +51,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private @Nullable Timers timers;
     private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
+    private volatile boolean hasGuard;
     private volatile long watchLagBytes;
     private volatile KvCallers publishedCallers;
     private volatile long publishedUsedBytes;
@@ -117,9 +118,13 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.store.end();
     }
 
+    /**
+     * {@inheritDoc} The versions that keep secrets out of the log need the node's help. So a store inside another state machine offers them
+     * only if that machine forwards {@code stateGuard()}.
+     */
     @Override
     public int commandVersion() {
-        return KvRequestLayout.COMMAND_VERSION;
+        return hasGuard ? KvRequestLayout.COMMAND_VERSION : KvRequestLayout.CONCEALED_SINCE - 1;
     }
 
     @Override
@@ -244,6 +249,7 @@ public final class KvStateMachine implements TimedStateMachine {
     /** @hidden */
     @Override
     public StateGuard stateGuard() {
+        hasGuard = true;
         return new KvGuard(this, keys, () -> publishedCallers = parts.access.callers());
     }
 
@@ -367,7 +373,8 @@ public final class KvStateMachine implements TimedStateMachine {
      */
     @Override
     public long quickHash() {
-        return parts.store.quickHash();
+        // Nodes with the same commandVersion() compare their hashes, and version 6 has no sample.
+        return hasGuard ? parts.store.quickHash() : parts.store.counterHash();
     }
 
     /** {@inheritDoc} While the snapshot is open, the store copies each page before changing it, see {@link StoreSnapshot}. */

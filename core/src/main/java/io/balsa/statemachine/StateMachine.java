@@ -169,7 +169,7 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns what the node must know about the rights in this state, or null. The node calls this once, at its start.
+     * Returns what the node must know about the rights in this state, or null. The node calls this before {@link #commandVersion}.
      *
      * @hidden only the key-value store uses it
      */

@@ -39,6 +39,8 @@ public final class KvHarness implements AutoCloseable {
 
     KvHarness(final int responseCapacity, final StoreRoom room) {
         machine = new KvStateMachine(room);
+        // As in a node, so that the quick hash is the newest one.
+        machine.stateGuard();
         response = new Response(responseCapacity);
         request = new UnsafeBuffer(new byte[1 << 20]);
         machine.useTimers(timers);

@@ -42,6 +42,8 @@ final class MeteredStore implements ResponseWriter, AutoCloseable {
     MeteredStore(final int responseBytes) {
         response = new UnsafeBuffer(new byte[responseBytes]);
         machine.useTimers(timers);
+        // As in a node, so that the quick hash is the newest one.
+        machine.stateGuard();
     }
 
     /** Sends {@code count} requests, and returns their cost. */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the node about the users of the store.
  *
- * <p>Only this class makes the store expect concealed commands. If a wrapper of the store hides the guard, no leader conceals them, and a
- * client could send the bytes that it has found in a backup.
+ * <p>Only this class makes the store expect concealed commands. If a wrapper of the store hides the guard, no leader conceals them. The
+ * store then stays at an older command version, because other replicas and the backup tools would take its commands for concealed.
  *
  * @param publish shows the current callers to other threads
  */

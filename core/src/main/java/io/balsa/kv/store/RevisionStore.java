@@ -347,11 +347,16 @@ public final class RevisionStore implements AutoCloseable {
      * versions. The bytes of keys and values count only through a {@link SampleHash}, so the time does not grow with the store.
      */
     public long quickHash() {
+        return sample.of(counterHash());
+    }
+
+    /** Like {@link #quickHash}, without the sample. */
+    public long counterHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);
         hash = StateHash.mix(hash, history.compactedRevision());
         hash = StateHash.mix(hash, leases.size());
         hash = StateHash.mix(StateHash.mix(hash, system.size()), system.versionSum());
-        return sample.of(StateHash.mix(StateHash.mix(hash, current.size()), current.versionSum()));
+        return StateHash.mix(StateHash.mix(hash, current.size()), current.versionSum());
     }
 
     /** Returns the off-heap memory in bytes. */
