@@ -80,8 +80,9 @@ class WrongCallsTest extends ThreeNodes {
         final Snapshot stale = new Snapshot(2, 1, MEMBERS, A);
 
         leader.storage.saveSnapshot(stale);
-        leader.raw.step(up(MessageType.APPEND_RESPONSE).requestSnapshot(1).build());
-        assertRejected(leader.raw::hasReady, "wrong members");
+        final Message request =
+                up(MessageType.APPEND_RESPONSE).requestSnapshot(1).build();
+        assertRejected(() -> leader.raw.step(request), "wrong members");
 
         follower.storage.saveSnapshot(stale);
         follower.storage.compact(1);
