@@ -180,12 +180,12 @@ class CertificateUsersTest {
     /** The client would give up its session, and a command of it could still be applied after those of the next one. */
     @Thorough
     @Test
-    void shouldNotDenyTheSessionOfANewerLeaderWhenItIsCutOff() {
+    void shouldNotDenyTheSessionOfANewerLeaderWhenItIsCutOff(@TempDir final Path otherData) {
         final Member other = new Member(2, "127.0.0.1", Ports.free(), Ports.free());
         final NodeConfig follower = config(TlsMode.REQUIRED)
                 .nodeId(2)
                 .members(member, other)
-                .dataDirectory(data.resolve("follower"))
+                .dataDirectory(otherData)
                 .tls(authority.node(TlsMode.REQUIRED, CLUSTER_ID, 2))
                 .set(NodeSetting.ELECTION_TICKS, 100_000)
                 .build();
