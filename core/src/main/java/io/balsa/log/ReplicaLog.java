@@ -1,5 +1,6 @@
 package io.balsa.log;
 
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,10 +47,11 @@ public interface ReplicaLog extends LogStore {
     /** Returns about how many bytes a compaction up to this index would free. Any thread. */
     long bytesUntil(long index);
 
-    /** Returns the index up to which the group should take a snapshot and compact, because it holds old shared files; 0 for none. */
-    default long unwantedIndex() {
-        return 0;
-    }
+    /**
+     * Sets the listener for the requests of a shared log. It receives the index up to which the group should compact, because these entries
+     * hold old files. It runs in the duty cycle, and must not change the log.
+     */
+    default void onUnwanted(final LongConsumer listener) {}
 
     /** Limits the length of each new file, if the group has files of its own. The supplier must be thread-safe. */
     default void limitNewFiles(final LongSupplier mostBytes) {}

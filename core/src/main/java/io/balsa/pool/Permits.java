@@ -79,6 +79,11 @@ public final class Permits {
             return state == State.HELD;
         }
 
+        /** Returns whether the ticket is in the line. Its owner is woken when it holds the permit. */
+        public boolean isWaiting() {
+            return state == State.WAITING;
+        }
+
         /** Returns the permit, or stops waiting for it. Has no effect if the ticket does neither. */
         public void release() {
             final Ticket successor = state == State.NONE ? null : passOn(this);

@@ -24,6 +24,7 @@ public final class ParkUntil implements IdleStrategy {
     private volatile @Nullable Thread parked;
     private volatile boolean isResting;
     private volatile boolean isEnding;
+    private boolean waitsForTime;
 
     ParkUntil(final BooleanSupplier hasWork) {
         this(hasWork, () -> USUAL_NS);
@@ -39,6 +40,11 @@ public final class ParkUntil implements IdleStrategy {
     public void rest(final boolean isIdle) {
         isResting = isIdle;
         wake();
+    }
+
+    /** Sets whether the thread has work that goes on by the clock. It then keeps its interval while the node rests. Only for that thread. */
+    public void waitForTime(final boolean waits) {
+        waitsForTime = waits;
     }
 
     /** Makes the thread notice quickly that its agent is closed. A host closes its threads one after the other. */
@@ -66,7 +72,7 @@ public final class ParkUntil implements IdleStrategy {
     public void idle() {
         parked = Thread.currentThread();
         if (!hasWork.getAsBoolean()) {
-            LockSupport.parkNanos(this, isEnding ? ENDING_NS : isResting ? RESTING_NS : intervalNs.getAsLong());
+            LockSupport.parkNanos(this, isEnding ? ENDING_NS : isResting && !waitsForTime ? RESTING_NS : intervalNs.getAsLong());
         }
         parked = null;
     }

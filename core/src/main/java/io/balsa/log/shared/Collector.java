@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
  * Frees the older half of a shared log, in bounded steps. A <em>round</em> frees the segments before a position, the <em>horizon</em>:
  *
  * <ol>
- *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact.
+ *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact. The round asks a few
+ *       groups at a time, and keeps pace with the new entries. So the snapshots take a small and steady share of the processor.
  *   <li>The round waits for these groups, but only for a limited time and growth of the log.
  *   <li>All states and entries that remain before the horizon are copied to the end of the log.
  *   <li>When the copies are durable, the segments leave the log.
@@ -43,6 +44,12 @@ final class Collector {
     /** A look at an address counts as much as a copy of this many bytes. */
     private static final int LOOK_BYTES = 16;
 
+    /** All groups are asked while the log grows by this part of the budget. */
+    private static final int ASK_PART = 4;
+    /** If the log grows slowly, the round asks this many groups at once, and then one more per {@link #ASK_NS}. */
+    private static final int FIRST_ASKS = 8;
+
+    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** A purge waits this long, so that it covers a series of removals. */
@@ -65,6 +72,9 @@ final class Collector {
     private long budgetBytes;
     private long horizon;
     private long startNs;
+    /** The written bytes of the log at the start of the round. */
+    private long startBytes;
+
     private boolean wasFull;
     private int nextGroup;
     private int nextTombstone;
@@ -114,7 +124,7 @@ final class Collector {
         if (wantsPurge
                 && nowNs - purgeWantedNs >= PURGE_DELAY_NS
                 && !isFull
-                && (phase == Phase.IDLE || phase == Phase.WAIT)) {
+                && (phase == Phase.IDLE || phase == Phase.ASK || phase == Phase.WAIT)) {
             beginPurge(nowNs);
         } else if (phase == Phase.IDLE) {
             measure();
@@ -124,17 +134,20 @@ final class Collector {
                 horizon = log.firstIndexWithin(isFull ? fileBytes - 1 : fileBytes / 2, log.lastIndex());
                 asked.clear();
                 startNs = nowNs;
+                startBytes = writer.writtenBytes();
                 wasFull = isFull;
                 isPurge = false;
                 enter(horizon > log.firstIndex() ? Phase.ASK : Phase.IDLE);
             }
+        } else if (phase == Phase.ASK) {
+            ask(nowNs, isFull);
         } else if (phase == Phase.WAIT) {
             while (!asked.isEmpty() && !hasOldStart(asked.element())) {
                 asked.remove();
             }
             if (asked.isEmpty()
                     || nowNs - startNs > (isFull ? FULL_WAIT_NS : WAIT_NS)
-                    || writer.writtenBytes() - writtenBytes > budgetBytes / 2) {
+                    || writer.writtenBytes() - startBytes > budgetBytes / 2) {
                 enter(!wasFull || doCopiesFit() ? Phase.COPY : Phase.IDLE);
                 copiedBytes = 0;
             }
@@ -229,7 +242,7 @@ final class Collector {
 
     /** A step waits for the sync of the previous one, so that no commit waits for many copies. */
     boolean isPending() {
-        return phase == Phase.ASK || (phase == Phase.COPY && parts.syncs().isDone(stepTicket));
+        return phase == Phase.COPY && parts.syncs().isDone(stepTicket);
     }
 
     /** Does one step. No run may be open. */
@@ -237,26 +250,27 @@ final class Collector {
         if (!isPending()) {
             return 0;
         }
-        if (phase == Phase.ASK) {
-            ask();
-        } else {
-            copy();
-        }
+        copy();
         return 1;
     }
 
-    private void ask() {
+    private void ask(final long nowNs, final boolean isFull) {
         final long smallBytes =
                 wasFull ? 0 : Math.min(SMALL_GROUP_BYTES, budgetBytes / SMALL_PART / Math.max(1, groups.size()));
-        for (int i = 0; i < STEP_GROUPS && nextGroup < groups.size(); i++) {
+        final double grown = (double) (writer.writtenBytes() - startBytes) * ASK_PART / budgetBytes;
+        final long dueGroups = isFull ? groups.size() : (long) (grown * groups.size());
+        final long dueAsks = FIRST_ASKS + (nowNs - startNs) / ASK_NS;
+        final int endGroup = Math.min(groups.size(), nextGroup + STEP_GROUPS);
+        while (nextGroup < endGroup && (nextGroup < dueGroups || asked.size() < dueAsks)) {
             final StoredGroup group = groups.get(nextGroup++);
             if (group.bytes > smallBytes && hasOldStart(group)) {
                 group.unwantedIndex = lastOldIndex(group);
-                parts.syncs().request(group);
+                group.onUnwanted.accept(group.unwantedIndex);
                 asked.add(group);
             }
         }
         if (nextGroup == groups.size()) {
+            startNs = nowNs;
             enter(Phase.WAIT);
         }
     }

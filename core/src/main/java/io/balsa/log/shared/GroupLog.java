@@ -5,6 +5,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogUsage;
 import io.balsa.log.ReplicaLog;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
 /** The entries of one group in a shared log. */
@@ -172,8 +173,8 @@ final class GroupLog implements ReplicaLog {
     }
 
     @Override
-    public long unwantedIndex() {
-        return Math.min(group.unwantedIndex, lastIndex());
+    public void onUnwanted(final LongConsumer listener) {
+        group.onUnwanted = listener;
     }
 
     @Override

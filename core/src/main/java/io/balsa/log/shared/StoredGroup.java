@@ -5,6 +5,7 @@ import io.balsa.log.state.OriginMark;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** What the shared log knows of one group or tombstone. Threading: the duty cycle; other threads read the volatile fields. */
 final class StoredGroup {
@@ -37,8 +38,10 @@ final class StoredGroup {
     long bytes;
     /** Length of all entries that the log had at the start or has got since, including compacted ones. */
     long totalBytes;
-    /** See {@link io.balsa.log.ReplicaLog#unwantedIndex}. */
+    /** The last request to {@link #onUnwanted}. */
     long unwantedIndex;
+    /** See {@link io.balsa.log.ReplicaLog#onUnwanted}. */
+    LongConsumer onUnwanted = index -> {};
 
     // The progress of writes, see RecordWriter and SyncQueue.
     boolean isChanged;

@@ -204,10 +204,6 @@ public final class Replica {
     public void onPersisted(final long sequence) {
         parts.tickCore();
         raft.onPersisted(sequence);
-        // A shared log also reports a sync to ask for a compaction.
-        if (parts.log().unwantedIndex() > raft.status().baseIndex()) {
-            onNews();
-        }
         parts.schedule().markRoutine();
         stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
     }

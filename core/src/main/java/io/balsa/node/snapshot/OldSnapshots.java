@@ -15,14 +15,19 @@ final class OldSnapshots implements Agent {
     private final int nodeId;
     private final SnapshotStore store;
     private final Runnable wakeSnapshots;
+    private final Runnable onEnded;
     private volatile boolean isAsked;
     private volatile boolean isWorking;
 
-    /** @param wakeSnapshots wakes the snapshot thread */
-    OldSnapshots(final int nodeId, final SnapshotStore store, final Runnable wakeSnapshots) {
+    /**
+     * @param wakeSnapshots wakes the snapshot thread
+     * @param onEnded wakes the duty cycle
+     */
+    OldSnapshots(final int nodeId, final SnapshotStore store, final Runnable wakeSnapshots, final Runnable onEnded) {
         this.nodeId = nodeId;
         this.store = store;
         this.wakeSnapshots = wakeSnapshots;
+        this.onEnded = onEnded;
     }
 
     /** Requests the deletion. */
@@ -62,6 +67,7 @@ final class OldSnapshots implements Agent {
             return 1;
         } finally {
             isWorking = false;
+            onEnded.run();
         }
         return 1;
     }

@@ -5,7 +5,6 @@ import io.balsa.consensus.SnapshotVerdict;
 import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
-import io.balsa.node.snapshot.SnapshotKeeper.Installation;
 import io.balsa.pool.Permits;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
@@ -102,9 +101,9 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         return !isHeldUp && !fromTransfer.isEmpty();
     }
 
-    /** Returns whether an offer is open, or a message waits for a peer's queue, the log or the state. */
+    /** Returns whether a message waits for a queue, the log or the state. */
     boolean needsTicks() {
-        return isHeldUp || waiting != null || offers.isOwing();
+        return isHeldUp || (waiting != null && !permit.isWaiting()) || offers.isOwing();
     }
 
     void close() {

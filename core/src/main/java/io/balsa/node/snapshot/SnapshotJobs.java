@@ -82,13 +82,12 @@ final class SnapshotJobs {
         out = new SnapshotQueue(thread.budget.outgoingParts);
         writer = new SnapshotAgent(store, wakeReplica);
         loader = new SnapshotLoader(replica.apply(), wakeReplica);
-        older = new OldSnapshots(policy.nodeId(), store, wake);
+        older = new OldSnapshots(policy.nodeId(), store, wake, wakeReplica);
         stale = replica.apply().diskState() == null
                 ? null
                 : new StaleFiles(
                         store, older, thread.clock, policy.everyEntries() > 0 ? policy.segmentBytes() : Long.MAX_VALUE);
         space = thread.hasGroups ? null : limitOwnLog(thread, replica, writer);
-        thread.budget.reserveAfter(store.latest());
         if (space != null || hasFilesToWatch()) {
             wake();
         }
@@ -160,11 +159,6 @@ final class SnapshotJobs {
         return true;
     }
 
-    /** Returns whether a snapshot is being written, sent or received. */
-    boolean isUnderWay() {
-        return isUnderWay;
-    }
-
     SnapshotReads openReads(final EgressRing egress) {
         final SnapshotReads opened = new SnapshotReads(
                 replica.store(), thread.clock, egress, thread.policy.maxResponseBytes(), wake, wakeReplica);
@@ -233,6 +227,11 @@ final class SnapshotJobs {
     }
 
     // ---- For the snapshot thread
+
+    /** Returns whether a snapshot is being written, sent or received. */
+    boolean isUnderWay() {
+        return isUnderWay;
+    }
 
     /** Accepts a wake-up. Returns false if the replica is already active. */
     boolean activate() {
@@ -303,6 +302,7 @@ final class SnapshotJobs {
         final int work = transfer.doWork();
         if (transfer.takeLackOfRoom()) {
             lacksRoom = true;
+            wakeReplica.run();
         }
         return work;
     }

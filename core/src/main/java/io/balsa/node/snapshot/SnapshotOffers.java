@@ -62,9 +62,14 @@ final class SnapshotOffers {
         return sentCount;
     }
 
-    /** Returns whether an offer has no answer yet. */
+    /** Returns whether an answer is known, but not sent yet. */
     boolean isOwing() {
-        return !offers.isEmpty();
+        for (int i = 0; i < offers.size(); i++) {
+            if (offers.get(i).outcome() != Outcome.OPEN) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void add(final Offer offer) {

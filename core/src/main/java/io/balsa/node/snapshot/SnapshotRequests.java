@@ -7,6 +7,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.ClientFrame;
 import java.nio.ByteOrder;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,21 +30,22 @@ public final class SnapshotRequests {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
 
     private final ApplyAgent apply;
-    private final SnapshotKeeper keeper;
-    private final SnapshotJobs jobs;
-    private final AdministratorCheck administrators;
+    private final SnapshotSchedule schedule;
+    private final Supplier<SnapshotJobs> jobs;
     private final EgressRing egress;
-    private final ReadQueue pending;
+    private final Runnable wakeReplica;
+    /** Null until the first request. */
+    private @Nullable ReadQueue pending;
+
+    private int openCount;
     private @Nullable SnapshotReads reads;
 
-    SnapshotRequests(
-            final ApplyAgent apply, final SnapshotKeeper keeper, final SnapshotJobs jobs, final EgressRing egress) {
+    SnapshotRequests(final ApplyAgent apply, final SnapshotSchedule schedule, final Supplier<SnapshotJobs> jobs, final EgressRing egress, final Runnable wakeReplica) {
         this.apply = apply;
-        this.keeper = keeper;
+        this.schedule = schedule;
         this.jobs = jobs;
-        administrators = apply.administrators();
         this.egress = egress;
-        pending = apply.memory().newReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
+        this.wakeReplica = wakeReplica;
     }
 
     /**
@@ -55,7 +57,15 @@ public final class SnapshotRequests {
      */
     public boolean offer(
             final long readId, final long connectionId, final long correlationId, final byte[] credentials) {
-        return pending.offer(readId, connectionId, correlationId, new UnsafeBuffer(credentials), 0, credentials.length);
+        if (pending == null) {
+            pending = apply.memory().newReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
+        }
+        if (!pending.offer(readId, connectionId, correlationId, new UnsafeBuffer(credentials), 0, credentials.length)) {
+            return false;
+        }
+        openCount++;
+        wakeReplica.run();
+        return true;
     }
 
     /** Adds a request for a part of a file, like {@link SnapshotReads#offer}. */
@@ -66,29 +76,40 @@ public final class SnapshotRequests {
             final long offset,
             final byte[] credentials) {
         if (reads == null) {
-            reads = jobs.openReads(egress);
+            reads = jobs.get().openReads(egress);
         }
         return reads.offer(connectionId, correlationId, index, offset, credentials);
     }
 
     /** Returns whether the snapshot thread has read a part for a client. */
     boolean isPending() {
-        return reads != null && administrators.isPossible() && reads.isPending();
+        return reads != null && reads.isPending() && apply.administrators().isPossible();
     }
 
-    /** Returns whether an answer waits, for example for room in the egress ring. */
+    /** Returns whether a request for a snapshot has no answer yet. */
+    boolean isOpen() {
+        return openCount > 0;
+    }
+
+    /** Returns whether a request or an answer waits, for example for room in the egress ring. */
     boolean needsTicks() {
-        return (reads != null && reads.isPending()) || pending.next(apply.appliedIndex());
+        return (reads != null && reads.isPending()) || isOpen();
     }
 
     /** Confirms the requests up to a read id; see {@link ReadQueue#onReady}. */
     public void onReady(final long readId, final long index) {
-        pending.onReady(readId, index);
+        if (pending != null && isOpen()) {
+ pending.onReady(readId, index);
+ wakeReplica.run();
+}
     }
 
     /** Rejects the requests up to a read id. */
     public void onRefused(final long readId) {
-        pending.onRefused(readId);
+        if (pending != null && isOpen()) {
+ pending.onRefused(readId);
+ wakeReplica.run();
+}
     }
 
     /**
@@ -96,49 +117,57 @@ public final class SnapshotRequests {
      * {@link ReadQueue#refuseBeyond}.
      */
     public void refuseBeyond(final long index) {
-        pending.refuseBeyond(index);
+        if (pending != null) {
+ pending.refuseBeyond(index);
+}
     }
 
     /** Rejects requests that no leader confirms; see {@link ReadQueue#refuseOverdue}. */
     public boolean refuseOverdue() {
-        return pending.refuseOverdue();
+        return pending != null && pending.refuseOverdue();
     }
 
     /** Answers all requests that are ready. Returns their number. */
     int doWork() {
-        int count = reads == null ? 0 : reads.answer(administrators);
-        final long index = apply.appliedIndex();
-        while (pending.next(index) && answer(index)) {
-            pending.remove();
-            count++;
+        int count = reads != null && reads.isPending() ? reads.answer(apply.administrators()) : 0;
+        if (pending != null) {
+            final long index = apply.appliedIndex();
+            while (pending.next(index) && answer(pending, index)) {
+                pending.remove();
+                openCount--;
+                count++;
+            }
+            pending.trim();
         }
-        pending.trim();
         return count;
     }
 
     void close() {
-        pending.clear();
+        if (pending != null) {
+            pending.clear();
+        }
     }
 
-    private boolean answer(final long index) {
-        if (pending.isRefused()) {
+    private boolean answer(final ReadQueue request, final long index) {
+        if (request.isRefused()) {
             return egress.offerReply(
-                    pending.connectionId(), pending.correlationId(), ResponseStatus.NOT_LEADER.code(), EMPTY, 0, 0);
+                    request.connectionId(), request.correlationId(), ResponseStatus.NOT_LEADER.code(), EMPTY, 0, 0);
         }
+        final AdministratorCheck administrators = apply.administrators();
         if (!administrators.isPossible()) {
             return false;
         }
-        final byte[] credentials = new byte[pending.length()];
-        pending.buffer().getBytes(pending.offset(), credentials);
-        final String refusal = administrators.whyNot(pending.connectionId(), credentials);
+        final byte[] credentials = new byte[request.length()];
+        request.buffer().getBytes(request.offset(), credentials);
+        final String refusal = administrators.whyNot(request.connectionId(), credentials);
         if (refusal != null) {
             return egress.offerText(
-                    pending.connectionId(), pending.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);
+                    request.connectionId(), request.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);
         }
-        keeper.request(index);
+        schedule.request(index);
         final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES]);
         body.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
         return egress.offerReply(
-                pending.connectionId(), pending.correlationId(), ResponseStatus.OK.code(), body, 0, Long.BYTES);
+                request.connectionId(), request.correlationId(), ResponseStatus.OK.code(), body, 0, Long.BYTES);
     }
 }

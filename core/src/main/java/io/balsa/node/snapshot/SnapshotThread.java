@@ -101,6 +101,7 @@ public final class SnapshotThread implements Agent {
         for (int left = active.size(); left > 0; left--) {
             work += visitFirst(isCrowded);
         }
+        idleStrategy.waitForTime(waitsForTime);
         // Replicas that have worked go to the back. Otherwise the first one would get all the bandwidth.
         while (!served.isEmpty()) {
             active.add(served.remove());

@@ -72,7 +72,11 @@ class SharedLogTest {
             final ReplicaLog idle = log.shared.create(1, MEMBERS).log();
             final ReplicaLog stuck = log.shared.create(2, MEMBERS).log();
             final ReplicaLog busy = log.shared.create(3, MEMBERS).log();
-            log.listener = (groupId, sequence) -> busy.compactPrefix(busy.unwantedIndex() + 1);
+            final long[] unwanted = new long[3];
+            idle.onUnwanted(index -> unwanted[0] = index);
+            stuck.onUnwanted(index -> unwanted[1] = index);
+            busy.onUnwanted(index -> unwanted[2] = index);
+            log.listener = (groupId, sequence) -> busy.compactPrefix(unwanted[2] + 1);
             append(idle, 1, "idle");
             IntStream.range(0, 20).forEach(i -> append(stuck, 1, TEXT));
 
@@ -83,8 +87,8 @@ class SharedLogTest {
                 assertThat(busy.usage().segments()).isLessThan(10);
             }
 
-            assertThat(idle.unwantedIndex()).isZero();
-            assertThat(stuck.unwantedIndex()).isPositive();
+            assertThat(unwanted[0]).isZero();
+            assertThat(unwanted[1]).isPositive();
             log.run(300);
             final long operations = disk.operations();
             log.run(300);
@@ -96,11 +100,43 @@ class SharedLogTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void shouldAskAFewGroupsAtATimeAndKeepPace(final int entriesPerTick) {
+        final int budgetBytes = 4 << 20;
+        final LogConfig sizes = new LogConfig(256 << 10, 256 << 10);
+        try (TestLog log = new TestLog(disk, TestLog.ROOT, new SharedLogConfig(sizes, SyncPolicy.NEVER, budgetBytes))) {
+            final List<ReplicaLog> groups = IntStream.range(0, 500).mapToObj(id -> log.shared.create(id, MEMBERS).log()).toList();
+            final List<ReplicaLog> asked = new ArrayList<>();
+            groups.forEach(group -> group.onUnwanted(index -> asked.add(group)));
+            int entries = 0;
+            int askedCount = 0;
+            for (int tick = 0; tick < 1_000; tick++) {
+                for (int i = askedCount == 0 ? 20 : entriesPerTick; i > 0; i--) {
+                    append(groups.get(entries++ % groups.size()), 1, TEXT);
+                }
+                log.shared.whenDurable(() -> {});
+                log.runFor(Duration.ofMillis(10));
+
+                assertThat(asked).hasSizeLessThan(20);
+                assertThat(groups.get(0).usage().segments()).isLessThan(3 * budgetBytes / 2 / sizes.segmentBytes());
+                askedCount += asked.size();
+                asked.forEach(group -> group.compactPrefix(group.lastIndex() + 1));
+                asked.clear();
+            }
+
+            assertThat(askedCount).isGreaterThanOrEqualTo(groups.size());
+            assertThat(log.shared.files().firstIndex()).isGreaterThan(1);
+        }
+    }
+
     @Test
     void shouldReturnToItsBudgetWhenAGroupCompactsAfterItsEntriesWereCopied() {
         for (int entries = 150; entries <= 450; entries += 50) {
             try (TestLog log = new TestLog(new SimDisk())) {
                 final ReplicaLog late = log.shared.create(1, MEMBERS).log();
+                final long[] unwanted = {0};
+                late.onUnwanted(index -> unwanted[0] = index);
                 for (int i = 0; i < entries; i++) {
                     append(late, 1, TEXT);
                     log.run(1);
@@ -108,7 +144,7 @@ class SharedLogTest {
 
                 for (int i = 0; i < 20; i++) {
                     log.run(20);
-                    late.compactPrefix(late.unwantedIndex() + 1);
+                    late.compactPrefix(unwanted[0] + 1);
                 }
 
                 assertThat(late.usage().segments()).as("entries=%d", entries).isLessThanOrEqualTo(4);

@@ -14,7 +14,6 @@ import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.SnapshotPublisher;
-import io.balsa.node.snapshot.SnapshotKeeper.Installation;
 import io.balsa.pool.Permits;
 import io.balsa.snapshot.Checkpoints;
 import io.balsa.snapshot.SnapshotConfig;

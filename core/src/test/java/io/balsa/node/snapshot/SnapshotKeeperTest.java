@@ -62,6 +62,10 @@ class SnapshotKeeperTest {
             new LogSyncAgent(log, directory.state(), SyncPolicy.EVERY_BATCH, () -> 0, () -> {});
     private final QueuedLog queued = new QueuedLog(log, sync);
     private Raft raft;
+    private SnapshotSchedule schedule;
+    private SnapshotInstaller installer;
+    private final Permits permits = new Permits(1);
+    private int wakeCount;
     private final SnapshotKeeper keeper = newKeeper();
 
     @AfterEach
@@ -71,23 +75,42 @@ class SnapshotKeeperTest {
 
     @Test
     void shouldTakeASnapshotThatAMemberNeeds() {
-        keeper.want(0);
+        schedule.want(0);
         keeper.doWork();
 
         assertThat(writer.isBusy()).isTrue();
     }
 
     @Test
+    void shouldNeedNoTickAndNoTurnWhileItWaits() {
+        final Permits.Ticket other = permits.newTicket(() -> {});
+        other.tryTake();
+        keeper.release.onUnwanted(1);
+
+        keeper.doWork();
+
+        assertThat(writer.isBusy()).isFalse();
+        assertThat(keeper.needsTicks()).as("without the permit").isFalse();
+        assertThat(keeper.dueIndex()).isEqualTo(SnapshotSchedule.NEVER);
+        other.release();
+        assertThat(wakeCount).isOne();
+        keeper.doWork();
+        assertThat(writer.isBusy()).isTrue();
+        assertThat(keeper.needsTicks()).as("while the snapshot is written").isFalse();
+        assertThat(keeper.dueIndex()).isEqualTo(SnapshotSchedule.NEVER);
+    }
+
+    @Test
     void shouldNeedNoMoreTurnsForARequestThatWasMet() throws IOException {
         keeper.doWork();
-        keeper.request(1);
-        assertThat(keeper.mayBeDue(1)).isTrue();
+        schedule.request(1);
+        assertThat(keeper.dueIndex()).isLessThanOrEqualTo(1);
 
         try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(1, 1, MEMBERS))) {
             file.publish();
         }
 
-        assertThat(keeper.mayBeDue(2)).isFalse();
+        assertThat(keeper.dueIndex()).isGreaterThan(2);
     }
 
     /** Another thread is changing the state. The received snapshot turned out to be damaged after it was opened. */
@@ -95,7 +118,7 @@ class SnapshotKeeperTest {
     void shouldTakeNoSnapshotWhileOneIsBeingLoaded() {
         apply.awaitRestore();
 
-        keeper.want(0);
+        schedule.want(0);
         keeper.doWork();
 
         assertThat(writer.isBusy()).isFalse();
@@ -113,7 +136,7 @@ class SnapshotKeeperTest {
         }
         apply.awaitRestore();
 
-        assertThat(keeper.install(received)).isEqualTo(SnapshotKeeper.Installation.DONE);
+        assertThat(installer.install(received)).isEqualTo(Installation.DONE);
     }
 
     @Test
@@ -121,12 +144,12 @@ class SnapshotKeeperTest {
         try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(9, 1, MEMBERS))) {
             file.publish();
         }
-        assertThat(keeper.install(store.latest()))
+        assertThat(installer.install(store.latest()))
                 .as("without a next segment")
-                .isEqualTo(SnapshotKeeper.Installation.LATER);
+                .isEqualTo(Installation.LATER);
         finishSyncs();
 
-        assertThat(keeper.install(store.latest())).isEqualTo(SnapshotKeeper.Installation.DONE);
+        assertThat(installer.install(store.latest())).isEqualTo(Installation.DONE);
 
         assertThat(raft.status().reportableIndex()).isZero();
         final List<Long> reportedDuringSyncs = new ArrayList<>();
@@ -158,9 +181,11 @@ class SnapshotKeeperTest {
         final LocalReplica replica = new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply);
         final SnapshotPolicy policy =
                 new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false);
-        final SnapshotJobs jobs =
-                new SnapshotJobs(new SnapshotThread(policy, 1, () -> 0, false), MEMBERS::voters, replica, () -> {});
+        final SnapshotThread thread = new SnapshotThread(policy, 1, () -> 0, false);
+        final SnapshotJobs jobs = new SnapshotJobs(thread, MEMBERS::voters, replica, () -> {});
         writer = jobs.writer;
-        return new SnapshotKeeper(policy, replica, jobs, new Permits(1).newTicket(() -> {}));
+        schedule = new SnapshotSchedule(thread, replica);
+        installer = new SnapshotInstaller(1, replica, jobs, schedule);
+        return new SnapshotKeeper(policy, replica, jobs, schedule, permits.newTicket(() -> wakeCount++));
     }
 }

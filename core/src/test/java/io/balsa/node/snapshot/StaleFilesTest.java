@@ -20,7 +20,7 @@ class StaleFilesTest {
     private final SimDisk disk = new SimDisk();
     private final SnapshotStore store =
             SnapshotStore.open(disk, Path.of("/data"), new StorageIdentity(7, 1, 1), SnapshotConfig.defaults(), 0);
-    private final OldSnapshots older = new OldSnapshots(1, store, () -> {});
+    private final OldSnapshots older = new OldSnapshots(1, store, () -> {}, () -> {});
     private final StaleFiles stale = new StaleFiles(store, older, () -> nowNs, Checkpoints.TABLE_LENGTH);
 
     @Test

@@ -1,0 +1,140 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.apply.disk.DiskState;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.snapshot.SnapshotFile;
+
+/**
+ * Decides when the next snapshot of a replica is due.
+ *
+ * <p>A snapshot is taken after a number of applied entries. The members take their snapshots at different indexes. So they do not all write
+ * at the same time. This matters for the members of a quorum, and for members that share a machine or a disk.
+ *
+ * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
+ * (dissertation, 5.1.2). A node reads its log at each start, so the configured limit keeps the start fast. The comparison with the last
+ * snapshot keeps the node from writing snapshots all the time. If the disk has little free space, a snapshot is taken even earlier
+ * ({@link SnapshotSpace}).
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class SnapshotSchedule {
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** Number of applied entries between two checks of the length of the log. */
+    private static final int LOOK_ENTRIES = 64;
+
+    /** A snapshot is also due when the records in a state on disk reach the limit for the log, divided by this number. */
+    private static final int RECORDS_SHARE = 4;
+
+    private final SnapshotThread thread;
+    private final LocalReplica replica;
+    private long nextIndex;
+    /** Index from which the node measures the length of the log, to decide when the next snapshot is due. */
+    private long plannedAfter;
+    /** The next snapshot is due when the log after {@code plannedAfter} reaches this length, in bytes. */
+    private long dueBytes;
+
+    private long nextLookIndex;
+    /** Minimum index of a snapshot that a client waits for. */
+    private long requestedIndex;
+
+    private long failedIndex;
+    private boolean isSupported = true;
+
+    SnapshotSchedule(final SnapshotThread thread, final LocalReplica replica) {
+        this.thread = thread;
+        this.replica = replica;
+        planNext();
+    }
+
+    /** Requests a snapshot as soon as there are new entries, for example because a member needs a newer snapshot. */
+    void want(final long minIndex) {
+        nextIndex = Math.min(nextIndex, Math.max(minIndex, newestIndex() + 1));
+    }
+
+    /**
+     * Requests a snapshot with at least this index, even if another snapshot is being written now. Has no effect if a snapshot with at
+     * least this index exists.
+     */
+    void request(final long index) {
+        requestedIndex = Math.max(requestedIndex, index);
+        failedIndex = isSupported ? 0 : index;
+    }
+
+    /** Returns the applied index below which {@link #isDue} is false and changes nothing. */
+    long dueIndex() {
+        return isSupported ? Math.min(nextLookIndex, wantedIndex()) : NEVER;
+    }
+
+    private long wantedIndex() {
+        return requestedIndex != 0 && requestedIndex > newestIndex() ? Math.min(requestedIndex, nextIndex) : nextIndex;
+    }
+
+    /** @param roomBytes see {@link SnapshotSpace#logBytes} */
+    boolean isDue(final long roomBytes) {
+        final long appliedIndex = replica.apply().appliedIndex();
+        if (appliedIndex >= nextLookIndex) {
+            look(appliedIndex, roomBytes);
+        }
+        return appliedIndex >= wantedIndex() && isSupported && appliedIndex > newestIndex();
+    }
+
+    private void look(final long appliedIndex, final long roomBytes) {
+        nextLookIndex = appliedIndex + LOOK_ENTRIES;
+        final DiskState state = replica.apply().diskState();
+        if (replica.log().firstIndexWithin(Math.min(dueBytes, roomBytes), appliedIndex) > plannedAfter + 1
+                || (state != null
+                        && state.recordBytes() > Math.min(thread.policy.mostLogBytes() / RECORDS_SHARE, roomBytes))) {
+            nextIndex = Math.min(nextIndex, appliedIndex);
+        }
+    }
+
+    void onUnsupported() {
+        isSupported = false;
+        failedIndex = replica.apply().appliedIndex();
+    }
+
+    void onFailed(final long index) {
+        failedIndex = index;
+        if (failedIndex >= requestedIndex) {
+            // Do not retry now: the cause, such as a full disk, is probably still there. The client will retry.
+            requestedIndex = 0;
+        }
+        planAfter(replica.apply().appliedIndex());
+    }
+
+    /** Returns the index of the last failed snapshot, or 0 if none has failed since the last request. */
+    long failedIndex() {
+        return failedIndex;
+    }
+
+    private long newestIndex() {
+        return replica.store().newestIndex();
+    }
+
+    /** Plans the snapshot after the newest one. */
+    void planNext() {
+        planAfter(newestIndex());
+    }
+
+    private void planAfter(final long index) {
+        final long everyEntries = thread.policy.everyEntries();
+        if (everyEntries == 0) {
+            nextIndex = NEVER;
+            nextLookIndex = NEVER;
+            return;
+        }
+        final Membership membership = replica.raft().membership();
+        final int members = Math.max(1, membership.memberCount());
+        final int slot = Math.floorMod(membership.slotOf(thread.policy.nodeId()), members);
+        final long mostLogBytes = thread.policy.mostLogBytes();
+        plannedAfter = index;
+        final SnapshotFile newest = replica.store().latest();
+        dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
+        final long offset = everyEntries * slot / members;
+        // Each member has its own offset. The index of the next snapshot is this offset plus a multiple of
+        // everyEntries. It is at least everyEntries / 2 after the last snapshot.
+        final long earliest = index + (everyEntries + 1) / 2;
+        nextIndex = offset + (earliest - offset + everyEntries - 1) / everyEntries * everyEntries;
+    }
+}
