@@ -177,6 +177,8 @@
         <field name="votedFor" id="11" type="int32" description="Candidate that received the vote in this term, 0 for none"/>
         <field name="originAwaited" id="12" type="int32" description="As in OriginMark"/>
         <field name="removed" id="13" type="int32" description="1 for a tombstone"/>
+        <field name="snapshotIndex" id="19" type="int64"
+               description="Index of the group's snapshot record, 0 for none; missing in the shorter block of older releases"/>
         <group name="firstMembers" id="14" dimensionType="groupSizeEncoding" description="First members of the group">
             <field name="memberId" id="15" type="int32" description="Node id, from 1, in ascending order"/>
         </group>

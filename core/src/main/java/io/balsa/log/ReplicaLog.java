@@ -1,6 +1,5 @@
 package io.balsa.log;
 
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -47,11 +46,8 @@ public interface ReplicaLog extends LogStore {
     /** Returns about how many bytes a compaction up to this index would free. Any thread. */
     long bytesUntil(long index);
 
-    /**
-     * Sets the listener for the requests of a shared log. It receives the index up to which the group should compact, because these entries
-     * hold old files. It runs in the duty cycle, and must not change the log.
-     */
-    default void onUnwanted(final LongConsumer listener) {}
+    /** Sets the listener for the requests of a shared log. */
+    default void onUnwanted(final UnwantedEntries listener) {}
 
     /** Limits the length of each new file, if the group has files of its own. The supplier must be thread-safe. */
     default void limitNewFiles(final LongSupplier mostBytes) {}

@@ -6,7 +6,12 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** What the {@link SnapshotStore}s of one host have in common. Threading: thread-safe. */
 public final class SnapshotDisk {
@@ -16,6 +21,8 @@ public final class SnapshotDisk {
     final SnapshotConfig config;
     final RoomToOverwrite roomToOverwrite;
     final LongSupplier freeBytes;
+    /** The folders of groups that may exist; null before the first question. */
+    private @Nullable Set<Path> groupFolders;
 
     /**
      * Examines the file system.
@@ -34,5 +41,23 @@ public final class SnapshotDisk {
             throw StorageException.of("snapshots cannot be opened", root, e);
         }
         freeBytes = disk.freeBytes(root);
+    }
+
+    /** Returns whether a group has a folder. All such folders have one parent, which is listed once. So most answers need no access. */
+    synchronized boolean hasFolder(final Path groupDirectory) throws IOException {
+        if (groupFolders == null) {
+            final Path parent = Objects.requireNonNull(groupDirectory.getParent());
+            groupFolders = new HashSet<>(disk.isDirectory(parent) ? disk.list(parent) : List.of());
+        }
+        if (groupFolders.contains(groupDirectory) && !disk.isDirectory(groupDirectory)) {
+            groupFolders.remove(groupDirectory);
+        }
+        return groupFolders.contains(groupDirectory);
+    }
+
+    synchronized void onFolderCreated(final Path groupDirectory) {
+        if (groupFolders != null) {
+            groupFolders.add(groupDirectory);
+        }
     }
 }

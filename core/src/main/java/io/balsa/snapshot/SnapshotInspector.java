@@ -1,6 +1,7 @@
 package io.balsa.snapshot;
 
 import io.balsa.disk.Disk;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
@@ -46,6 +47,16 @@ public final class SnapshotInspector {
             }
         }
         return reports;
+    }
+
+    /** Checks a snapshot that is a record of the shared log in the folder {@code place}. */
+    public static SnapshotReport inspect(final Disk disk, final SnapshotRecord record, final Path place) {
+        try (SnapshotReader reader = SnapshotReader.of(disk, record.asFile(place))) {
+            reader.verify(bytes -> {});
+            return new SnapshotReport(place, reader.file(), null);
+        } catch (final StorageException e) {
+            return new SnapshotReport(place, null, e.getMessage());
+        }
     }
 
     private static SnapshotReport inspectFile(

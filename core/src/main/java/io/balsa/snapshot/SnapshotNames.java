@@ -1,6 +1,7 @@
 package io.balsa.snapshot;
 
 import io.balsa.disk.FileNumber;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.nio.charset.StandardCharsets;
@@ -15,18 +16,15 @@ import java.util.stream.Collectors;
  * <p>Threading: stateless.
  */
 final class SnapshotNames {
-    static final String SNAPSHOT = ".snapshot";
+    static final String SNAPSHOT = SnapshotRecord.SUFFIX;
     static final String FILES = ".files";
     static final String CHECKPOINT = ".checkpoint";
-
-    /** Number of digits of the index in a file name, enough for the largest index. */
-    private static final int DIGITS = 20;
 
     private SnapshotNames() {}
 
     /** Returns the name of a file without its suffix. Files sorted by name are also sorted by index. */
     static String name(final long index, final long term) {
-        return FileNumber.of(index, DIGITS) + "-" + FileNumber.of(term, DIGITS);
+        return SnapshotRecord.name(index, term);
     }
 
     static String checkpoint(final SnapshotHead head) {
@@ -38,7 +36,7 @@ final class SnapshotNames {
     }
 
     static boolean hasIndex(final Path file, final long index) {
-        return nameOf(file).startsWith(FileNumber.of(index, DIGITS));
+        return nameOf(file).startsWith(FileNumber.of(index, SnapshotRecord.DIGITS));
     }
 
     static boolean isAfter(final Path file, final long index) {

@@ -68,7 +68,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         this.shape = shape;
         this.end = end;
         this.endChecksum = endChecksum;
-        bytes = allocate(head.chunkLength());
+        bytes = allocate(head.hasFiles() ? head.chunkLength() : (int) Math.min(head.chunkLength(), shape.fileLength()));
         chunk = new UnsafeBuffer(bytes);
         rewind();
     }

@@ -12,7 +12,8 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.Folders;
-import io.balsa.disk.RoomToOverwrite;
+import io.balsa.disk.SnapshotRecord;
+import io.balsa.disk.SnapshotSlot;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
@@ -20,10 +21,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Older snapshots are kept for two reasons. The newest one may turn out to be damaged, and other nodes may have received part of an
  * older one. In both cases, the log entries after the older snapshot are needed: {@link #neededAfter} returns where these entries start. If
  * the disk is full, only the newest snapshot is kept, even while the next one is written.
+ *
+ * <p>On a host, a small snapshot is a record in a {@link SnapshotSlot} instead of a file. While it is the newest snapshot, it is the only one.
+ * Older ones would not help: damage to the record is damage to the log. A received snapshot is always a file.
  *
  * <p>Threading: any thread may call {@link #latest}. A writer and a receiver may run on different threads at the same time.
  *
@@ -68,13 +72,13 @@ public final class SnapshotStore {
 
     private final Disk disk;
     private final Path directory;
-    private final StorageIdentity owner;
-    private final SnapshotConfig config;
-    private final RoomToOverwrite roomToOverwrite;
-    private final LongSupplier freeBytes;
-    private final SnapshotFolders folders;
-    private final List<StorageException> damages = new ArrayList<>();
-    /** All kept snapshots, oldest first. The list is replaced, never changed. */
+    private final @Nullable SnapshotSlot slot;
+    private List<StorageException> damages = List.of();
+    /** The snapshot in the slot, if any. */
+    private volatile List<SnapshotFile> recorded = List.of();
+    /** A damaged snapshot in the slot. */
+    private volatile @Nullable SnapshotFile withdrawnRecord;
+    /** All kept files, oldest first. The list is replaced, never changed. */
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
@@ -97,27 +101,22 @@ public final class SnapshotStore {
     /** Whether the directory exists and is durable. */
     private volatile boolean hasDirectory;
 
-    private SnapshotStore(final SnapshotDisk shared, final Path directory) {
+    private SnapshotStore(final SnapshotDisk shared, final Path directory, final @Nullable SnapshotSlot slot) {
         this.directory = directory;
-        disk = shared.disk;
         this.shared = shared;
-        owner = shared.owner;
-        config = shared.config;
-        roomToOverwrite = shared.roomToOverwrite;
-        freeBytes = shared.freeBytes;
-        folders = new SnapshotFolders(disk, directory);
+        this.slot = slot;
+        disk = shared.disk;
     }
 
-    /** Returns the store of a group that has no directory yet. Does not access the disk before the first snapshot. */
-    public static SnapshotStore empty(final SnapshotDisk shared, final Path groupDirectory) {
-        return new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY));
-    }
-
-    /** Like {@link #open(Disk, Path, StorageIdentity, SnapshotConfig, long)} if the group has a directory, else like {@link #empty}. */
-    public static SnapshotStore open(final SnapshotDisk shared, final Path groupDirectory, final long logBaseIndex) {
-        final SnapshotStore store = empty(shared, groupDirectory);
+    /**
+     * Like {@link #open(Disk, Path, StorageIdentity, SnapshotConfig, long)} for a group of a host. A group without a directory gets one with
+     * its first file.
+     */
+    public static SnapshotStore open(final SnapshotDisk shared, final Path groupDirectory, final @Nullable SnapshotSlot slot, final long logBaseIndex) {
+        final SnapshotStore store = new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY), slot);
         try {
-            if (shared.disk.isDirectory(groupDirectory)) {
+            store.recoverRecord();
+            if (shared.hasFolder(groupDirectory)) {
                 store.createDirectory();
                 store.recover(logBaseIndex);
             }
@@ -132,7 +131,7 @@ public final class SnapshotStore {
         if (disk.exists(groupDirectory)) {
             Folders.delete(disk, groupDirectory);
         }
-        final SnapshotStore store = empty(shared, groupDirectory);
+        final SnapshotStore store = new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY), null);
         store.createDirectory();
         return store;
     }
@@ -141,6 +140,7 @@ public final class SnapshotStore {
     public void createDirectory() throws IOException {
         if (!hasDirectory) {
             disk.createDirectories(directory);
+            shared.onFolderCreated(Objects.requireNonNull(directory.getParent()));
             for (Path path = directory; path != null && path.startsWith(shared.root); path = path.getParent()) {
                 disk.syncDirectory(path);
             }
@@ -172,12 +172,21 @@ public final class SnapshotStore {
             // snapshots must be durable before the log is compacted.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
-            final SnapshotStore store = new SnapshotStore(new SnapshotDisk(disk, directory, owner, config), directory);
+            final SnapshotStore store = new SnapshotStore(new SnapshotDisk(disk, directory, owner, config), directory, null);
             store.hasDirectory = true;
             store.recover(logBaseIndex);
             return store;
         } catch (final IOException e) {
             throw StorageException.of("snapshots cannot be opened", directory, e);
+        }
+    }
+
+    private void recoverRecord() {
+        final SnapshotRecord record = slot == null ? null : slot.read();
+        if (slot != null && record != null) {
+            try (SnapshotReader reader = SnapshotReader.of(disk, record.asFile(slot.place()))) {
+                recorded = List.of(reader.file());
+            }
         }
     }
 
@@ -189,6 +198,7 @@ public final class SnapshotStore {
         }
         deleteCheckpoints();
         final List<SnapshotFile> whole = new ArrayList<>();
+        damages = new ArrayList<>();
         final List<Path> damaged = new ArrayList<>();
         final List<Path> files = filesOf(SNAPSHOT);
         for (int i = files.size() - 1; i >= 0; i--) {
@@ -208,7 +218,7 @@ public final class SnapshotStore {
                 damages.add(e);
             }
         }
-        whole.forEach(file -> requireOurs(file, owner));
+        whole.forEach(file -> requireOurs(file, shared.owner));
         retained = List.copyOf(whole);
         if (!damaged.isEmpty() && newestIndex() < logBaseIndex) {
             throw damages.get(0);
@@ -230,8 +240,12 @@ public final class SnapshotStore {
      * is replaced: the disk may be able to read it later, and without any snapshot the node could not start again.
      */
     synchronized void withdraw(final SnapshotFile damaged) {
+        if (isRecord(damaged)) {
+            withdrawnRecord = damaged;
+            return;
+        }
         retained = retained.stream().filter(file -> !file.equals(damaged)).toList();
-        if (!damaged.head().writer().equals(owner) && damaged.head().index() > withdrawnIndex) {
+        if (!damaged.head().writer().equals(shared.owner) && damaged.head().index() > withdrawnIndex) {
             withdrawnIndex = damaged.head().index();
         }
     }
@@ -294,7 +308,50 @@ public final class SnapshotStore {
 
     /** Opens a snapshot as one file, as in a backup. The content stays readable until the file is closed, even if it is deleted. */
     public DiskFile open(final SnapshotFile file) throws IOException {
+        if (isRecord(file)) {
+            return openRecord(file);
+        }
         return file.head().hasFiles() ? new PackedView(newReader(file)) : disk.openToKeep(file.path());
+    }
+
+    /** Returns whether a snapshot is a record of a shared log instead of a file. */
+    public boolean isRecord(final SnapshotFile file) {
+        return slot != null && file.path().equals(slot.place());
+    }
+
+    private DiskFile openRecord(final SnapshotFile file) {
+        final SnapshotRecord record = Objects.requireNonNull(slot).read();
+        if (record == null || record.index() != file.head().index()) {
+            throw new StorageException("a newer snapshot has replaced this one: file=" + file.path());
+        }
+        return record.asFile(file.path());
+    }
+
+    /** Returns the length of the longest record that {@link #tryPublish} takes. Only for the duty cycle. */
+    public int recordBytes() {
+        return slot == null ? 0 : slot.capacityBytes();
+    }
+
+    /**
+     * Stores a small snapshot of this node in the shared log, unless the store has a newer one. The log may be compacted at once. Only for
+     * the duty cycle; takes no lock.
+     *
+     * @param onFilesReplaced runs on the duty cycle when {@link #keepOnlyNewest} can delete the older files, if there are any
+     * @return the newest snapshot, or null if the log cannot take the record now
+     */
+    public @Nullable SnapshotFile tryPublish(final SnapshotHead head, final SnapshotRecord record, final Runnable onFilesReplaced) {
+        if (!isNewer(head.index())) {
+            return latest();
+        }
+        if (slot == null || !slot.tryStore(record)) {
+            return null;
+        }
+        recorded = List.of(new SnapshotFile(slot.place(), head, record.bytes().length));
+        withdrawnRecord = null;
+        if (!retained.isEmpty()) {
+            slot.whenDurable(onFilesReplaced);
+        }
+        return latest();
     }
 
     /**
@@ -306,7 +363,11 @@ public final class SnapshotStore {
         if (hiddenAfter.get() != Long.MAX_VALUE) {
             return 0;
         }
-        return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
+        final SnapshotFile newest = latest();
+        if (newest != null && isRecord(newest)) {
+            return newest.head().index();
+        }
+        return Math.max(sufficientIndex, retained.size() < shared.config.retainedCount() ? 0 : oldestIndex());
     }
 
     /**
@@ -315,7 +376,7 @@ public final class SnapshotStore {
      */
     public long spareBytes() {
         final List<SnapshotFile> files = visible();
-        long bytes = freeBytes.getAsLong();
+        long bytes = shared.freeBytes.getAsLong();
         if (bytes == Long.MAX_VALUE) {
             // The free space is not known. Return half the maximum, so that the caller's sums do not overflow.
             return bytes / 2;
@@ -334,7 +395,7 @@ public final class SnapshotStore {
 
     /** Returns the settings. */
     public SnapshotConfig config() {
-        return config;
+        return shared.config;
     }
 
     /**
@@ -347,7 +408,7 @@ public final class SnapshotStore {
     public SnapshotHead nextHead(final long index, final long term, final Membership membership) {
         final SnapshotFile newest = latest();
         final long sequence = newest == null ? 1 : newest.head().sequence() + 1;
-        return new SnapshotHead(owner, sequence, index, term, membership, config.chunkLength());
+        return new SnapshotHead(shared.owner, sequence, index, term, membership, shared.config.chunkLength());
     }
 
     /** Creates the file for a new snapshot of this node. */
@@ -373,7 +434,7 @@ public final class SnapshotStore {
      *     be temporary
      */
     public SnapshotReader newReader(final SnapshotFile file) {
-        return newReader(file.path());
+        return isRecord(file) ? SnapshotReader.of(disk, openRecord(file)) : newReader(file.path());
     }
 
     private SnapshotReader newReader(final Path file) {
@@ -403,7 +464,7 @@ public final class SnapshotStore {
     /** Deletes each {@link #checkpointFolder}, and what a failed publication has left. No checkpoint may be under way. */
     public synchronized void deleteCheckpoints() throws IOException {
         for (final Path folder : filesOf(SnapshotNames.CHECKPOINT)) {
-            folders.delete(folder);
+            folders().delete(folder);
         }
         deleteUnlistedFolders();
     }
@@ -424,7 +485,7 @@ public final class SnapshotStore {
             unlisted.removeIf(folder -> SnapshotNames.isFolderOf(reader.file().path(), folder));
         }
         for (final Path folder : unlisted) {
-            folders.delete(folder);
+            folders().delete(folder);
         }
     }
 
@@ -438,7 +499,7 @@ public final class SnapshotStore {
     }
 
     SnapshotFolders folders() {
-        return folders;
+        return new SnapshotFolders(disk, directory);
     }
 
     Disk disk() {
@@ -450,7 +511,7 @@ public final class SnapshotStore {
     }
 
     StorageIdentity owner() {
-        return owner;
+        return shared.owner;
     }
 
     /**
@@ -473,18 +534,18 @@ public final class SnapshotStore {
     }
 
     private void writeIfRoom(final DiskFile file, final long position, final ByteBuffer part) throws IOException {
-        synchronized (roomToOverwrite) {
-            roomToOverwrite.requireBeside(part.remaining());
+        synchronized (shared.roomToOverwrite) {
+            shared.roomToOverwrite.requireBeside(part.remaining());
         }
         file.write(position, part);
     }
 
     /** Deletes damaged snapshots and partly received ones, except the file being written. Returns whether it deleted any file. */
     private boolean deletesUnusedBeside(final Path written) throws IOException {
-        final boolean isIncoming = written.startsWith(folders.incoming());
-        final boolean dropsIncoming = !isIncoming && disk.isDirectory(folders.incoming());
+        final boolean isIncoming = written.startsWith(folders().incoming());
+        final boolean dropsIncoming = !isIncoming && disk.isDirectory(folders().incoming());
         if (dropsIncoming) {
-            folders.delete(folders.incoming());
+            folders().delete(folders().incoming());
         }
         // While files are received, the only partial snapshot is the one that lists them.
         final List<Path> unused = isIncoming ? new ArrayList<>() : filesOf(PARTIAL);
@@ -503,7 +564,7 @@ public final class SnapshotStore {
         }
         try {
             keepOnlyNewest();
-            return true;
+            return retained.size() < 2;
         } catch (final StorageException e) {
             reason.addSuppressed(e);
             return false;
@@ -519,6 +580,13 @@ public final class SnapshotStore {
      */
     public synchronized void keepOnlyNewest() throws IOException {
         final SnapshotFile newest = latest();
+        if (newest != null && isRecord(newest)) {
+            // A power cut before the sync of the record would otherwise leave no snapshot.
+            if (Objects.requireNonNull(slot).isDurable()) {
+                retain(List.of());
+            }
+            return;
+        }
         if (newest == null || (newest.head().index() == sufficientIndex && retained.size() == 1)) {
             return;
         }
@@ -544,6 +612,15 @@ public final class SnapshotStore {
     }
 
     List<SnapshotFile> visible() {
+        final List<SnapshotFile> files = visibleFiles();
+        final List<SnapshotFile> record = recorded;
+        if (slot == null || record.isEmpty() || slot.isEmpty() || record.get(0).equals(withdrawnRecord)) {
+            return files;
+        }
+        return files.isEmpty() || files.get(files.size() - 1).head().index() < record.get(0).head().index() ? record : files;
+    }
+
+    private List<SnapshotFile> visibleFiles() {
         final long index = hiddenAfter.get();
         return index == Long.MAX_VALUE
                 ? retained
@@ -609,7 +686,7 @@ public final class SnapshotStore {
         final Path path = directory.resolve(name(head.index(), head.term()) + SNAPSHOT);
         final boolean replacesDamaged = disk.exists(path);
         if (head.hasFiles()) {
-            folders.fill(path, listed);
+            folders().fill(path, listed);
         }
         disk.rename(unfinished, path);
         try {
@@ -636,7 +713,7 @@ public final class SnapshotStore {
      */
     private void retain(final List<SnapshotFile> files) throws IOException {
         final List<SnapshotFile> kept =
-                List.copyOf(files.subList(Math.max(0, files.size() - config.retainedCount()), files.size()));
+                List.copyOf(files.subList(Math.max(0, files.size() - shared.config.retainedCount()), files.size()));
         retained = kept;
         final List<Path> replaceable = filesOf(SNAPSHOT);
         replaceable.removeIf(file -> isNewer(withdrawnIndex) && SnapshotNames.hasIndex(file, withdrawnIndex));
@@ -657,7 +734,7 @@ public final class SnapshotStore {
             }
         }
         if (filesOf(PARTIAL).isEmpty()) {
-            folders.delete(folders.incoming());
+            folders().delete(folders().incoming());
         }
         deleteUnlistedFolders();
     }

@@ -5,6 +5,7 @@
  *   SnapshotStore       manages the snapshots in the directory
  *     SnapshotFile      a complete snapshot in the directory; SnapshotId identifies it for other nodes
  *     SnapshotWriter    writes a snapshot: a {@link io.balsa.snapshot.SnapshotSink} for the state
+ *     SnapshotDraft     keeps a small snapshot in memory, so that it can become a record of a shared log
  *     SnapshotReader    reads a snapshot: a {@link io.balsa.snapshot.SnapshotSource} of the state
  *   SnapshotInspector   checks all snapshots of a node without changing them
  *   SnapshotCopy        makes backups, and puts a backup into the directory of a new node

@@ -1,11 +1,13 @@
 package io.balsa.log.directory;
 
+import io.balsa.disk.SnapshotSlot;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one replica stores: in files of its own ({@link NodeStorage}), or in the shared log of its loop.
@@ -26,6 +28,11 @@ public interface ReplicaStorage {
     ReplicaLog log();
 
     ReplicaState state();
+
+    /** Returns the place for a small snapshot, or null if all snapshots are files. */
+    default @Nullable SnapshotSlot snapshotSlot() {
+        return null;
+    }
 
     /** Returns a summary of the entries that were in the log when it was opened. */
     RecoveredEntries recoveredEntries();

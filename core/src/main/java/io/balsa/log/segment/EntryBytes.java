@@ -1,11 +1,13 @@
 package io.balsa.log.segment;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.codec.FrameChecksum;
 import io.balsa.disk.Damage;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,31 @@ public final class EntryBytes {
         this.queue = queue;
         log = queue.files();
         tail = log.tail();
+    }
+
+    /**
+     * Returns a verified copy of an entry that is in its file, or null if the entry is no longer in the log. Any thread.
+     *
+     * @throws StorageException if the entry is damaged
+     */
+    public static @Nullable DirectBuffer copyOf(final SegmentedLog log, final long index) {
+        final LogSegment segment = log.pin(index);
+        if (segment == null) {
+            return null;
+        }
+        try {
+            final DirectBuffer file = segment.buffer();
+            final int offset = segment.offsetOf(index, file, segment.capacity());
+            final int length = EntryFrame.wholeLength(file, offset, segment.capacity() - offset);
+            final UnsafeBuffer frame = new UnsafeBuffer(new byte[length == EntryFrame.INVALID ? 0 : EntryFrame.align(length)]);
+            frame.putBytes(0, file, offset, frame.capacity());
+            if (length == EntryFrame.INVALID || !EntryFrame.isValid(frame, 0, frame.capacity(), new FrameChecksum())) {
+                throw Damage.at(segment.path(), offset, "entry " + index, "bytes with a wrong checksum");
+            }
+            return frame;
+        } finally {
+            segment.unpin();
+        }
     }
 
     /** Returns the place of a byte in the payload of the newest entry. */

@@ -4,6 +4,7 @@ import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentedLog;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -14,8 +15,9 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact. The round asks a few
  *       groups at a time, and keeps pace with the new entries. So the snapshots take a small and steady share of the processor.
+ *       A group is not asked if its snapshot would be much longer than its entries, and the disk has room.
  *   <li>The round waits for these groups, but only for a limited time and growth of the log.
- *   <li>All states and entries that remain before the horizon are copied to the end of the log.
+ *   <li>All states, snapshots and entries that remain before the horizon are copied to the end of the log.
  *   <li>When the copies are durable, the segments leave the log.
  * </ol>
  *
@@ -70,6 +72,7 @@ final class Collector {
     private Phase phase = Phase.IDLE;
     private long fileBytes;
     private long budgetBytes;
+    private boolean isDiskSmall;
     private long horizon;
     private long startNs;
     /** The written bytes of the log at the start of the round. */
@@ -197,6 +200,9 @@ final class Collector {
         for (int row = 0; row < tombstones.rowCount(); row++) {
             bytes += tombstones.isBefore(row, horizon) ? Records.STATE_BYTES : 0;
         }
+        for (final StoredGroup group : groups) {
+            bytes += group.hasSnapshotBefore(horizon) ? group.snapshotBytes() : 0;
+        }
         for (final StoredGroup group : asked) {
             bytes += hasOldStart(group) ? (lastOldIndex(group) - group.baseIndex) * group.bytesPerEntry() : 0;
         }
@@ -208,8 +214,11 @@ final class Collector {
         if (bytes != fileBytes) {
             fileBytes = bytes;
             // Leave most of a small disk to the snapshots.
-            final long affordable = Math.min(config.budgetBytes(), bytes / SLACK + freeBytes.getAsLong() / SLACK);
-            budgetBytes = Math.max(affordable, 2L * config.log().segmentBytes());
+            final long affordable = bytes / SLACK + freeBytes.getAsLong() / SLACK;
+            // Each round writes the snapshot records again, so they must be a small part of the log.
+            final long wanted = Math.max(config.budgetBytes(), SLACK * writer.snapshotBytes());
+            isDiskSmall = affordable < wanted;
+            budgetBytes = Math.max(Math.min(wanted, affordable), 2L * config.log().segmentBytes());
         }
     }
 
@@ -264,14 +273,21 @@ final class Collector {
         while (nextGroup < endGroup && (nextGroup < dueGroups || asked.size() < dueAsks)) {
             final StoredGroup group = groups.get(nextGroup++);
             if (group.bytes > smallBytes && hasOldStart(group)) {
-                group.unwantedIndex = lastOldIndex(group);
-                group.onUnwanted.accept(group.unwantedIndex);
-                asked.add(group);
+                askUnlessCopyIsCheaper(group, lastOldIndex(group));
             }
         }
         if (nextGroup == groups.size()) {
             startNs = nowNs;
             enter(Phase.WAIT);
+        }
+    }
+
+    /** The groups that are not asked keep at most a quarter of their snapshots' length, so the log stays shorter than all snapshots. */
+    private void askUnlessCopyIsCheaper(final StoredGroup group, final long index) {
+        if (wasFull || isDiskSmall || group.listener.costBytes(index) <= SLACK * group.bytes) {
+            group.unwantedIndex = index;
+            group.listener.onUnwanted(index);
+            asked.add(group);
         }
     }
 
@@ -333,7 +349,7 @@ final class Collector {
             leftBytes -= LOOK_BYTES;
             if (isOld(group, nextIndex)) {
                 reader.read(group, nextIndex, 1, 1);
-                if (!hasRoom(wasFull ? writer.roomForCopy(reader.length()) : writer.roomForEntries(reader.length()))) {
+                if (!hasRoomToCopy(reader.length())) {
                     return false;
                 }
                 writer.copy(group, reader.frames(), 0, reader.length());
@@ -341,6 +357,13 @@ final class Collector {
             }
         }
         writer.endRunOf(group);
+        if (group.hasSnapshotBefore(horizon)) {
+            if (leftBytes <= 0 || !hasRoomToCopy(group.snapshotBytes())) {
+                return false;
+            }
+            writer.writeSnapshot(group, Objects.requireNonNull(new GroupSnapshot(group, parts).read()));
+            leftBytes -= group.snapshotBytes();
+        }
         if (group.statePosition < horizon && !group.isRemoved) {
             if (leftBytes <= 0 || !hasRoom(Records.STATE_BYTES)) {
                 return false;
@@ -366,6 +389,10 @@ final class Collector {
             leftBytes -= Records.STATE_BYTES;
         }
         return true;
+    }
+
+    private boolean hasRoomToCopy(final int bytes) {
+        return hasRoom(wasFull ? writer.roomForCopy(bytes) : writer.roomForEntries(bytes));
     }
 
     /** Ends the round if the disk is full. The next round need not repeat the copies. */

@@ -5,7 +5,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogUsage;
 import io.balsa.log.ReplicaLog;
-import java.util.function.LongConsumer;
+import io.balsa.log.UnwantedEntries;
 import org.agrona.DirectBuffer;
 
 /** The entries of one group in a shared log. */
@@ -173,8 +173,8 @@ final class GroupLog implements ReplicaLog {
     }
 
     @Override
-    public void onUnwanted(final LongConsumer listener) {
-        group.onUnwanted = listener;
+    public void onUnwanted(final UnwantedEntries listener) {
+        group.listener = listener;
     }
 
     @Override

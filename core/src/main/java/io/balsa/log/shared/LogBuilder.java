@@ -1,6 +1,7 @@
 package io.balsa.log.shared;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.HostLayout;
@@ -41,6 +42,16 @@ public final class LogBuilder implements AutoCloseable {
             }
             storage.log().appendFrames(index, 1, buffer, offset, frameBytes);
         };
+    }
+
+    /** Adds the snapshot record of a group, after its entries. */
+    void add(final int groupId, final SnapshotRecord snapshot) {
+        if (shared.isBehind()) {
+            shared.syncNow();
+            // Release the snapshots that are durable now.
+            shared.poll((id, sequence) -> {});
+        }
+        shared.writeSnapshot(groupId, snapshot);
     }
 
     @Override

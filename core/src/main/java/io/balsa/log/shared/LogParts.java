@@ -2,6 +2,7 @@ package io.balsa.log.shared;
 
 import io.balsa.log.segment.EntryBytes;
 import io.balsa.log.segment.QueuedLog;
+import java.nio.file.Path;
 
 /**
  * The parts of a shared log that all its groups use.
@@ -10,6 +11,7 @@ import io.balsa.log.segment.QueuedLog;
  * @param entries reads for cursors
  */
 record LogParts(
+        Path directory,
         QueuedLog log,
         SyncQueue syncs,
         RecordWriter writer,

@@ -4,8 +4,10 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.disk.WholeFile;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
 import io.balsa.log.directory.DataDirectory;
@@ -16,6 +18,7 @@ import io.balsa.log.directory.LogRepair;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
@@ -124,7 +127,19 @@ public final class LogRewrites {
                     layout.directoryOf(group.id()).resolve(Damage.SNAPSHOT_DIRECTORY),
                     path.resolve(Damage.SNAPSHOT_DIRECTORY),
                     progress);
+            final SnapshotRecord snapshot = stored.snapshotOf(group);
+            if (snapshot != null) {
+                writeFile(disk, snapshot, path.resolve(Damage.SNAPSHOT_DIRECTORY));
+            }
         });
+    }
+
+    private static void writeFile(final Disk disk, final SnapshotRecord snapshot, final Path directory) throws IOException {
+        disk.createDirectories(directory);
+        WholeFile.replace(
+                disk,
+                directory.resolve(SnapshotRecord.name(snapshot.index(), snapshot.term()) + SnapshotRecord.SUFFIX),
+                file -> file.write(0, ByteBuffer.wrap(snapshot.bytes())));
     }
 
     /** Replaces a damaged log with what {@link StoredLog} has found. The caller holds the lock. Returns the folder with the old files. */
@@ -139,6 +154,10 @@ public final class LogRewrites {
             try (LogBuilder builder = new LogBuilder(layout, loop, layout.repairedLogOf(loop), config)) {
                 for (final GroupSummary group : stored.groups().values()) {
                     stored.forEachEntry(group, 1, Long.MAX_VALUE, counted(builder.add(group), progress));
+                    final SnapshotRecord snapshot = stored.snapshotOf(group);
+                    if (snapshot != null) {
+                        builder.add(group.id(), snapshot);
+                    }
                 }
             }
             return layout.useRepairedLog(loop);

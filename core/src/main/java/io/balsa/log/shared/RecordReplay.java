@@ -62,12 +62,13 @@ final class RecordReplay implements EntryConsumer {
             groups.put(groupId, found);
         }
         if (type == Records.STATE) {
+            final int snapshotBytes = found.group.snapshotBytes();
             records.decode(buffer, payload, found.group);
             onState(found, position);
             if (tombstones != null && found.group.isRemoved) {
                 tombstones.put(found.group);
                 groups.remove(groupId);
-                removedBytes += found.group.totalBytes;
+                removedBytes += found.group.totalBytes + snapshotBytes;
             } else if (tombstones != null) {
                 tombstones.supersede(groupId);
             }
@@ -77,6 +78,8 @@ final class RecordReplay implements EntryConsumer {
                     at += Records.frameBytes(buffer, at)) {
                 onFrame(found, position, buffer, at);
             }
+        } else if (type == Records.SNAPSHOT) {
+            found.group.snapshot = Records.describeSnapshot(buffer, frameOffset);
         } else {
             throw new StorageException("unknown record in a shared log: position=" + position + ", type=" + type
                     + "; use the version of Balsa that wrote this directory");
@@ -112,7 +115,7 @@ final class RecordReplay implements EntryConsumer {
         found.group.lastIndex = Math.max(found.group.lastIndex, index);
     }
 
-    /** Returns the groups by id. If records are lost, a group may lack its state or some entries. */
+    /** Returns the groups by id. If records are lost, a group may lack its state, its snapshot or some entries. */
     NavigableMap<Integer, StoredGroup> finish() {
         final NavigableMap<Integer, StoredGroup> all = new TreeMap<>();
         for (final Found found : groups.values()) {

@@ -2,6 +2,7 @@ package io.balsa.log.shared;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.FrameChecksum;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.log.segment.EntryBytes;
 import io.balsa.log.segment.QueuedLog;
 import java.util.ArrayDeque;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordWriter {
     private static final int MOST_RUN_BYTES = 64 << 10;
-    /** A run, and the reserve for copies, take at most this part of a segment. */
+    /** A run and a snapshot take at most this part of a segment, and the reserve for copies at least. */
     private static final int SEGMENT_PART = 16;
     /** An address holds only 32 bits of a position. */
     private static final long MOST_RECORDS = Integer.MAX_VALUE;
@@ -35,21 +36,22 @@ final class RecordWriter {
     private final Queue<StoredGroup> changed = new ArrayDeque<>();
     private final Queue<StoredGroup> withNewPeerIndex = new ArrayDeque<>();
     private final int mostRunBytes;
-    private final int copyReserveBytes;
+    private final int segmentBytes;
     private final UnsafeBuffer run;
     private @Nullable StoredGroup runGroup;
     private int runLength;
     private int voteReserveBytes;
     private long writtenBytes;
     private long entryBytes;
+    private long snapshotBytes;
 
     RecordWriter(final QueuedLog log, final SyncQueue syncs, final ForcedRecords forced, final int segmentBytes) {
         this.log = log;
         this.syncs = syncs;
         this.forced = forced;
         places = new EntryBytes(log);
-        copyReserveBytes = segmentBytes / SEGMENT_PART;
-        mostRunBytes = Math.min(MOST_RUN_BYTES, copyReserveBytes);
+        this.segmentBytes = segmentBytes;
+        mostRunBytes = Math.min(MOST_RUN_BYTES, segmentBytes / SEGMENT_PART);
         run = new UnsafeBuffer(new byte[mostRunBytes]);
     }
 
@@ -129,7 +131,9 @@ final class RecordWriter {
     void keep(final StoredGroup group, final long baseIndex, final long baseTerm, final long lastIndex) {
         endRunOf(group);
         entryBytes -= group.bytes;
+        snapshotBytes -= group.snapshotBytes();
         group.keep(baseIndex, baseTerm, lastIndex);
+        snapshotBytes += group.snapshotBytes();
         entryBytes += group.bytes;
         onChanged(group);
     }
@@ -179,6 +183,38 @@ final class RecordWriter {
         group.statePosition = log.lastIndex();
     }
 
+    /**
+     * Writes a new snapshot, or a copy. The record is written at once, so that it precedes the state of the next compaction. In the other
+     * order, a crash could leave a group with neither the entries nor the snapshot.
+     */
+    void writeSnapshot(final StoredGroup group, final SnapshotRecord snapshot) {
+        group.requirePresent();
+        writeIfChanged(group);
+        endRun();
+        final long position = log.lastIndex() + 1;
+        final DirectBuffer payload = Records.encodeSnapshot(group.id, snapshot, position);
+        write(Records.SNAPSHOT, payload, payload.capacity());
+        final StoredSnapshot written =
+                new StoredSnapshot(snapshot.index(), snapshot.term(), snapshot.bytes().length, position, 0, snapshot);
+        snapshotBytes += written.lengthBytes() - group.snapshotBytes();
+        group.snapshot = written;
+        forced.need(position);
+        syncs.afterSync(() -> {
+            if (written.equals(group.snapshot)) {
+                group.snapshot = written.synced();
+            }
+        });
+    }
+
+    int mostSnapshotBytes() {
+        return mostRunBytes;
+    }
+
+    /** Returns the length of the snapshots that the groups still need. */
+    long snapshotBytes() {
+        return snapshotBytes;
+    }
+
     private void write(final int type, final DirectBuffer payload, final int length) {
         log.append(log.lastIndex() + 1, Records.TERM, type, payload, 0, length);
         writtenBytes += EntryFrame.alignedLength(length);
@@ -201,6 +237,7 @@ final class RecordWriter {
 
     /** Counts a recovered or new group. */
     void onGroup(final StoredGroup group) {
+        snapshotBytes += group.snapshotBytes();
         entryBytes += group.bytes;
     }
 
@@ -216,7 +253,7 @@ final class RecordWriter {
 
     /** Returns the room that new entries need. They must also leave room for the copies that free a segment on a full disk. */
     int roomForEntries(final int bytes) {
-        return roomForCopy(bytes) + copyReserveBytes;
+        return roomForCopy(bytes) + (int) Math.min(segmentBytes / SEGMENT_PART + snapshotBytes, segmentBytes / 2);
     }
 
     boolean canTake(final int bytes) {
@@ -242,6 +279,6 @@ final class RecordWriter {
 
     /** Returns about how many bytes of the log the groups still need. */
     long liveBytes() {
-        return entryBytes + voteReserveBytes;
+        return entryBytes + snapshotBytes + voteReserveBytes;
     }
 }

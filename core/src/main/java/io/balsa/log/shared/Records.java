@@ -5,11 +5,13 @@ import io.balsa.codec.sbe.storage.GroupStateDecoder;
 import io.balsa.codec.sbe.storage.GroupStateEncoder;
 import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
 import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The layout of the records in a shared log, as drawn in the description of this package. Threading: one owner. */
 final class Records {
@@ -17,6 +19,7 @@ final class Records {
     static final int RUN = 101;
 
     static final int STATE = 102;
+    static final int SNAPSHOT = 103;
     /** The term in the frame of each record. */
     static final long TERM = 1;
     /** Offset in a record's payload of the content after the group id. */
@@ -25,6 +28,11 @@ final class Records {
     static final int MAX_ENTRY_PAYLOAD = EntryFrame.longestPayload(EntryFrame.MAX_PAYLOAD_LENGTH - CONTENT_OFFSET);
     /** A little more than the length of a state record with five members. */
     static final int STATE_BYTES = 256;
+
+    // The offsets in the payload of a snapshot record.
+    private static final int SNAPSHOT_INDEX_OFFSET = CONTENT_OFFSET;
+    private static final int SNAPSHOT_TERM_OFFSET = SNAPSHOT_INDEX_OFFSET + Long.BYTES;
+    private static final int SNAPSHOT_OFFSET = SNAPSHOT_TERM_OFFSET + Long.BYTES;
 
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
@@ -39,6 +47,43 @@ final class Records {
     static void salt(final MutableDirectBuffer buffer, final int endOffset, final long position) {
         final int at = endOffset - Integer.BYTES;
         buffer.putInt(at, buffer.getInt(at, EntryFrame.BYTE_ORDER) ^ (int) position, EntryFrame.BYTE_ORDER);
+    }
+
+    /** Returns the payload of a snapshot record. */
+    static DirectBuffer encodeSnapshot(final int groupId, final SnapshotRecord snapshot, final long position) {
+        final UnsafeBuffer payload = new UnsafeBuffer(new byte[SNAPSHOT_OFFSET + snapshot.bytes().length]);
+        payload.putInt(0, groupId, EntryFrame.BYTE_ORDER);
+        payload.putLong(SNAPSHOT_INDEX_OFFSET, snapshot.index(), EntryFrame.BYTE_ORDER);
+        payload.putLong(SNAPSHOT_TERM_OFFSET, snapshot.term(), EntryFrame.BYTE_ORDER);
+        payload.putBytes(SNAPSHOT_OFFSET, snapshot.bytes());
+        saltWords(payload, SNAPSHOT_OFFSET, position);
+        return payload;
+    }
+
+    /** Describes the snapshot record that begins at an offset of its segment. */
+    static StoredSnapshot describeSnapshot(final DirectBuffer buffer, final int frameOffset) {
+        final int payload = frameOffset + EntryFrame.HEADER_LENGTH;
+        return new StoredSnapshot(
+                buffer.getLong(payload + SNAPSHOT_INDEX_OFFSET, EntryFrame.BYTE_ORDER),
+                buffer.getLong(payload + SNAPSHOT_TERM_OFFSET, EntryFrame.BYTE_ORDER),
+                EntryFrame.length(buffer, frameOffset) - EntryFrame.HEADER_LENGTH - SNAPSHOT_OFFSET,
+                EntryFrame.index(buffer, frameOffset),
+                frameOffset,
+                null);
+    }
+
+    static SnapshotRecord decodeSnapshot(final DirectBuffer frame) {
+        final StoredSnapshot stored = describeSnapshot(frame, 0);
+        final byte[] bytes = new byte[stored.lengthBytes()];
+        frame.getBytes(EntryFrame.HEADER_LENGTH + SNAPSHOT_OFFSET, bytes);
+        saltWords(new UnsafeBuffer(bytes), 0, stored.position());
+        return new SnapshotRecord(stored.index(), stored.term(), bytes);
+    }
+
+    private static void saltWords(final MutableDirectBuffer buffer, final int offset, final long position) {
+        for (int end = offset + Integer.BYTES; end <= buffer.capacity(); end += Integer.BYTES) {
+            salt(buffer, end, position);
+        }
     }
 
     /** Writes the payload of a state record, and returns its length. A short buffer gets new memory. */
@@ -62,7 +107,8 @@ final class Records {
                 .originTerm(origin.term())
                 .votedFor(group.votedFor)
                 .originAwaited(group.origin.isAwaited() ? 1 : 0)
-                .removed(group.isRemoved ? 1 : 0);
+                .removed(group.isRemoved ? 1 : 0)
+                .snapshotIndex(group.snapshotIndex());
         final GroupStateEncoder.FirstMembersEncoder members = encoder.firstMembersCount(group.firstMembers.length);
         for (final int memberId : group.firstMembers) {
             members.next().memberId(memberId);
@@ -87,6 +133,11 @@ final class Records {
                 new Origin(decoder.origin(), decoder.originIndex(), decoder.originTerm()),
                 decoder.originAwaited() != 0);
         group.isRemoved = decoder.removed() != 0;
+        final long snapshotIndex = headerDecoder.blockLength() > GroupStateDecoder.snapshotIndexEncodingOffset() ? decoder.snapshotIndex() : 0;
+        if (snapshotIndex != group.snapshotIndex()) {
+            // A copy of the record may follow.
+            group.snapshot = snapshotIndex == 0 ? null : StoredSnapshot.missing(snapshotIndex);
+        }
         final GroupStateDecoder.FirstMembersDecoder members = decoder.firstMembers();
         group.firstMembers = new int[members.count()];
         Arrays.setAll(group.firstMembers, i -> members.next().memberId());

@@ -1,6 +1,8 @@
 package io.balsa.log.shared;
 
 import io.balsa.disk.Damage;
+import io.balsa.disk.SnapshotRecord;
+import io.balsa.disk.SnapshotSlot;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.ReplicaLog;
@@ -98,7 +100,7 @@ public final class SharedLog implements LoopStorage {
             writer = new RecordWriter(log, syncs, forced, config.log().segmentBytes());
             final EntryBytes source = new EntryBytes(log);
             parts = new LogParts(
-                    log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
+                    directory, log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
             collector = new Collector(
                     parts, files, groups, tombstones, config, layout.disk().freeBytes(directory));
             cleaner = new FolderCleaner(layout, onSynced);
@@ -279,13 +281,13 @@ public final class SharedLog implements LoopStorage {
             group.setPeer(identity().nodeId(), Long.MAX_VALUE);
         }
         group.lostIndex = Math.max(1, Math.max(group.lostIndex, group.lastIndex));
+        collector.onRemoved(group.totalBytes + group.snapshotBytes());
         writer.keep(group, 0, 0, 0);
         group.isRemoved = true;
         writer.flush();
         tombstones.put(group);
         freeNumbers.pushInt(numbers.remove(groupId));
         count();
-        collector.onRemoved(group.totalBytes);
         beingRemoved.add(groupId);
         whenDurable(() -> cleaner.add(groupId, () -> {
             beingRemoved.remove(groupId);
@@ -371,6 +373,11 @@ public final class SharedLog implements LoopStorage {
         if (nowNs - peerIndexesNs >= PEER_INDEXES_NS && writer.writePeerIndexes(PEER_INDEXES_PER_TICK)) {
             peerIndexesNs = nowNs;
         }
+    }
+
+    /** Stores the snapshot of a group even if the log must wait for room. */
+    void writeSnapshot(final int groupId, final SnapshotRecord snapshot) {
+        writer.writeSnapshot(get(groupId), snapshot);
     }
 
     /** Returns whether records wait in memory for the sync thread. */
@@ -460,6 +467,11 @@ public final class SharedLog implements LoopStorage {
         @Override
         public ReplicaState state() {
             return state;
+        }
+
+        @Override
+        public SnapshotSlot snapshotSlot() {
+            return new GroupSnapshot(group, parts);
         }
 
         @Override

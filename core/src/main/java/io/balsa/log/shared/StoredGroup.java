@@ -1,11 +1,12 @@
 package io.balsa.log.shared;
 
+import io.balsa.log.UnwantedEntries;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.state.OriginMark;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** What the shared log knows of one group or tombstone. Threading: the duty cycle; other threads read the volatile fields. */
 final class StoredGroup {
@@ -29,6 +30,7 @@ final class StoredGroup {
     long[] peers = NO_PEERS;
 
     boolean isRemoved;
+    volatile @Nullable StoredSnapshot snapshot;
 
     /** Position of the newest state record, 0 for none. */
     long statePosition;
@@ -38,10 +40,10 @@ final class StoredGroup {
     long bytes;
     /** Length of all entries that the log had at the start or has got since, including compacted ones. */
     long totalBytes;
-    /** The last request to {@link #onUnwanted}. */
+    /** The last request to {@link #listener}. */
     long unwantedIndex;
-    /** See {@link io.balsa.log.ReplicaLog#onUnwanted}. */
-    LongConsumer onUnwanted = index -> {};
+
+    UnwantedEntries listener = index -> {};
 
     // The progress of writes, see RecordWriter and SyncQueue.
     boolean isChanged;
@@ -66,7 +68,7 @@ final class StoredGroup {
         return Math.max(1, bytes / Math.max(1, lastIndex - baseIndex));
     }
 
-    /** Sets both ends of the log, and forgets the entries outside them. */
+    /** Sets both ends of the log, and forgets the entries and the snapshot outside them. */
     void keep(final long newBaseIndex, final long newBaseTerm, final long newLastIndex) {
         if (newLastIndex - newBaseIndex != lastIndex - baseIndex) {
             bytes = bytesPerEntry() * (newLastIndex - newBaseIndex);
@@ -75,6 +77,29 @@ final class StoredGroup {
         baseIndex = newBaseIndex;
         baseTerm = newBaseTerm;
         lastIndex = newLastIndex;
+        if (!continuesFrom(snapshotIndex())) {
+            snapshot = null;
+        }
+    }
+
+    boolean continuesFrom(final long index) {
+        return baseIndex <= index && index <= lastIndex;
+    }
+
+    /** Returns the index of the snapshot record, 0 for none. */
+    long snapshotIndex() {
+        final StoredSnapshot stored = snapshot;
+        return stored == null ? 0 : stored.index();
+    }
+
+    int snapshotBytes() {
+        final StoredSnapshot stored = snapshot;
+        return stored == null ? 0 : stored.lengthBytes();
+    }
+
+    boolean hasSnapshotBefore(final long position) {
+        final StoredSnapshot stored = snapshot;
+        return stored != null && stored.position() < position;
     }
 
     void setPeer(final int peerId, final long index) {
@@ -97,9 +122,10 @@ final class StoredGroup {
         return indexes;
     }
 
-    /** Returns whether the state and all entries were found. */
+    /** Returns whether the state, the snapshot record and all entries were found. */
     boolean isWhole() {
-        return statePosition != 0 && lastFoundIndex() == lastIndex;
+        final StoredSnapshot stored = snapshot;
+        return statePosition != 0 && lastFoundIndex() == lastIndex && (stored == null || stored.isFound());
     }
 
     /** Returns the index before the first entry whose address is unknown. */

@@ -139,7 +139,10 @@ public final class PartSettings {
                 config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
                 electionTimeoutNs(config),
                 config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
-                config.isOn(NodeSetting.WITNESS));
+                config.isOn(NodeSetting.WITNESS),
+                // The release that has these notices also has the records.
+                uses(config, Feature.GROUP_NOTICES),
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS)));
     }
 
     /** Returns the length in bytes of the longest message that the node sends to a peer. */

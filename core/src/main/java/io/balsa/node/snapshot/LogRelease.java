@@ -48,11 +48,16 @@ final class LogRelease {
         catchUps = new CatchUps(replica, jobs::catchUpBytes);
     }
 
-    /** See {@link ReplicaLog#onUnwanted}. */
+    /** See {@link io.balsa.log.UnwantedEntries#onUnwanted}. */
     void onUnwanted(final long index) {
         unwantedIndex = index;
         givenUpIndex = 0;
         hasFailed = false;
+    }
+
+    /** Returns whether a shared log waits for a snapshot. */
+    boolean wantsSnapshot() {
+        return unwantedIndex > store.newestIndex();
     }
 
     void onSnapshotEnded(final boolean isWritten) {

@@ -1,10 +1,11 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.apply.AppliedSnapshot;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.snapshot.CheckpointScan;
+import io.balsa.snapshot.SnapshotDraft;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
@@ -31,9 +32,13 @@ public final class SnapshotAgent implements Agent {
     private final AtomicReference<@Nullable SnapshotResult> result = new AtomicReference<>();
     private volatile boolean closed;
     private boolean busy;
+    /** Published together with the offered snapshot. */
+    private int recordBytes;
+
+    private @Nullable SnapshotRecord record;
 
     private @Nullable AppliedSnapshot snapshot;
-    private @Nullable SnapshotWriter writer;
+    private @Nullable SnapshotDraft writer;
     private @Nullable CheckpointScan scan;
     private long checkpointBytes;
 
@@ -59,10 +64,16 @@ public final class SnapshotAgent implements Agent {
 
     /** Passes a snapshot to the agent, which closes it later. The agent must not be {@link #isBusy busy}. */
     public void offer(final AppliedSnapshot taken) {
+        offer(taken, 0);
+    }
+
+    /** Like the other {@code offer}, but a snapshot of at most {@code mostRecordBytes} becomes a record instead of a file. */
+    void offer(final AppliedSnapshot taken, final int mostRecordBytes) {
         if (busy) {
             throw new IllegalStateException("another snapshot is still being written: offered=" + taken.head());
         }
         busy = true;
+        recordBytes = mostRecordBytes;
         // This must be a volatile write. Otherwise onClose could miss the snapshot while this thread misses the closed
         // flag, and the snapshot would never be closed.
         offered.set(taken);
@@ -91,7 +102,7 @@ public final class SnapshotAgent implements Agent {
      * thread may call this.
      */
     public long writtenBytes() {
-        final SnapshotWriter opened = writer;
+        final SnapshotDraft opened = writer;
         return opened == null ? 0 : opened.contentLength();
     }
 
@@ -139,7 +150,7 @@ public final class SnapshotAgent implements Agent {
     }
 
     private void step(final AppliedSnapshot underWay) throws IOException {
-        final SnapshotWriter opened = writer;
+        final SnapshotDraft opened = writer;
         if (scan == null && underWay.head().hasFiles()) {
             final long bytes = underWay.stepCheckpoint();
             checkpointBytes += bytes;
@@ -152,8 +163,8 @@ public final class SnapshotAgent implements Agent {
                 begin(underWay);
             }
         } else if (!underWay.write(opened)) {
-            final SnapshotFile published = opened.publish();
-            end(underWay, published, null);
+            record = opened.toRecord();
+            end(underWay, record == null ? opened.file().publish() : null, null);
         }
     }
 
@@ -163,15 +174,15 @@ public final class SnapshotAgent implements Agent {
             // A snapshot that is at least as new arrived from another node meanwhile, so do not write this one.
             end(underWay, newest, null);
         } else {
-            writer = SnapshotWriter.create(store, underWay.head());
+            writer = new SnapshotDraft(store, underWay.head(), recordBytes);
             if (scan != null) {
-                writer.list(scan);
+                writer.file().list(scan);
             }
         }
     }
 
     private void end(final AppliedSnapshot ended, final @Nullable SnapshotFile file, final @Nullable Exception error) {
-        final SnapshotWriter opened = writer;
+        final SnapshotDraft opened = writer;
         writer = null;
         snapshot = null;
         CloseHelper.close(scan);
@@ -190,7 +201,8 @@ public final class SnapshotAgent implements Agent {
                 told.addSuppressed(e);
             }
         }
-        result.setRelease(new SnapshotResult(ended.head(), told == null ? file : null, told));
+        result.setRelease(new SnapshotResult(ended.head(), told == null ? file : null, told == null ? record : null, told));
+        record = null;
         onResult.run();
     }
 

@@ -18,10 +18,13 @@ final class SnapshotBudget {
     /** Snapshots that are written at a time. Each holds a view of its state. With several, small ones can pass a large one. */
     static final int MOST_WRITES = 4;
 
+    /** Further snapshots that a shared log has asked for, and that are probably small. Each waits for two cycles of its loop. */
+    static final int MOST_SMALL_WRITES = 64;
     /** Snapshots that are received at a time. */
     static final int MOST_RECEIPTS = 4;
 
     final Permits writes = new Permits(MOST_WRITES);
+    final Permits smallWrites = new Permits(MOST_SMALL_WRITES);
     final Permits receipts = new Permits(MOST_RECEIPTS);
 
     // Two pools, so that a slow peer cannot take the buffers for the parts that this host has requested.

@@ -11,10 +11,11 @@ import io.balsa.snapshot.SnapshotId;
 final class SnapshotEvents {
     private SnapshotEvents() {}
 
-    static void taken(final int nodeId, final SnapshotFile file) {
+    /** @param isRecord true for a record of a shared log. Thousands of groups write them at a time */
+    static void taken(final int nodeId, final SnapshotFile file, final boolean isRecord) {
         FlightEvents.snapshot(nodeId, "written", file.head().index(), file.length());
         log(
-                System.Logger.Level.INFO,
+                isRecord ? System.Logger.Level.DEBUG : System.Logger.Level.INFO,
                 "node {0} took a snapshot: index={1}, bytes={2}, file={3}",
                 nodeId,
                 file.head().index(),

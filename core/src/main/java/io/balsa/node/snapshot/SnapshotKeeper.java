@@ -4,6 +4,7 @@ import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.Raft;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.disk.StorageException;
 import io.balsa.log.ReplicaLog;
 import io.balsa.pool.Permits;
@@ -30,6 +31,9 @@ final class SnapshotKeeper {
     /** Number of ticks for which a replica keeps its permit to write while another thread has its state. */
     private static final int PERMIT_TICKS = 20;
 
+    /** A state that has grown by fewer bytes of entries since a small snapshot is probably still small. */
+    private static final int SMALL_LOG_BYTES = 1 << 20;
+
     final LogRelease release;
     private final SnapshotPolicy policy;
     private final Raft raft;
@@ -40,7 +44,13 @@ final class SnapshotKeeper {
     private final SnapshotAgent writer;
     private final SnapshotSchedule schedule;
     private final FullDisk fullDisk;
-    private final Permits.Ticket permit;
+    private final Permits.Ticket usualPermit;
+    private final Permits.Ticket smallPermit;
+    /** The one of the two that was asked for last. */
+    private Permits.Ticket permit;
+    /** Whether the log has refused the last snapshot as a record. */
+    private boolean needsFile;
+
     private int permitTicks;
     /** Whether a snapshot is due, but the state is not ready for it. */
     private boolean isHeldUp;
@@ -52,7 +62,8 @@ final class SnapshotKeeper {
             final LocalReplica replica,
             final SnapshotJobs jobs,
             final SnapshotSchedule schedule,
-            final Permits.Ticket permit) {
+            final Permits.Ticket usualPermit,
+            final Permits.Ticket smallPermit) {
         this.policy = policy;
         raft = replica.raft();
         log = replica.log();
@@ -60,7 +71,9 @@ final class SnapshotKeeper {
         apply = replica.apply();
         this.jobs = jobs;
         this.schedule = schedule;
-        this.permit = permit;
+        this.usualPermit = usualPermit;
+        this.smallPermit = smallPermit;
+        permit = usualPermit;
         writer = jobs.writer;
         release = new LogRelease(policy, replica, jobs, schedule);
         fullDisk = new FullDisk(log, release, jobs.older, schedule, policy.everyEntries() > 0);
@@ -83,7 +96,7 @@ final class SnapshotKeeper {
         final boolean isDue = schedule.isDue(jobs.logBytes()) && !isWaiting();
         isHeldUp = isDue && !isStateReady();
         if (isDue && !isHeldUp) {
-            if (permit.tryTake()) {
+            if (tryTakePermit()) {
                 take();
                 work++;
             }
@@ -91,6 +104,25 @@ final class SnapshotKeeper {
             permit.release();
         }
         return work;
+    }
+
+    private boolean tryTakePermit() {
+        if (!permit.isHeld()) {
+            permit = release.wantsSnapshot() && isProbablySmall() ? smallPermit : usualPermit;
+        }
+        return permit.tryTake();
+    }
+
+    private boolean isProbablySmall() {
+        final SnapshotFile newest = store.latest();
+        return recordBytes() > 0
+                && apply.diskState() == null
+                && (newest == null || store.isRecord(newest))
+                && log.firstIndexWithin(SMALL_LOG_BYTES, apply.appliedIndex()) <= store.newestIndex() + 1;
+    }
+
+    private int recordBytes() {
+        return policy.usesRecords() && !needsFile ? store.recordBytes() : 0;
     }
 
     private boolean isWaiting() {
@@ -152,12 +184,18 @@ final class SnapshotKeeper {
             SnapshotEvents.unsupported(policy.nodeId());
             return;
         }
-        writer.offer(taken);
+        writer.offer(taken, recordBytes());
         jobs.wake();
     }
 
     private void onEnded(final SnapshotResult ended) {
-        final SnapshotFile file = ended.file();
+        final SnapshotRecord record = ended.record();
+        final SnapshotFile file = record == null ? ended.file() : store.tryPublish(ended.head(), record, jobs.older::giveUp);
+        needsFile = record != null && file == null;
+        if (needsFile) {
+            // The snapshot is still due.
+            return;
+        }
         final Exception error = ended.error();
         if (error instanceof CheckpointScan.ChangedFileException) {
             throw new StorageException(String.valueOf(error.getMessage()), error);
@@ -172,7 +210,7 @@ final class SnapshotKeeper {
             schedule.onFailed(ended.head().index());
             return;
         } else if (file != null) {
-            SnapshotEvents.taken(policy.nodeId(), file);
+            SnapshotEvents.taken(policy.nodeId(), file, record != null);
             release.compact();
             fullDisk.onSnapshotTaken();
         }

@@ -2,10 +2,12 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
+import io.balsa.log.UnwantedEntries;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
+import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotReader;
@@ -62,7 +64,7 @@ public final class SnapshotWork {
         schedule = new SnapshotSchedule(thread, replica);
         requests = new SnapshotRequests(replica.apply(), schedule, this::jobs, egress, wakeReplica);
         replica.origin().beforeOtherLog(this::discardReceived);
-        replica.log().onUnwanted(this::onUnwanted);
+        replica.log().onUnwanted(new Unwanted());
         thread.budget.reserveAfter(replica.store().latest());
         if (!thread.hasGroups || replica.apply().diskState() != null) {
             // The snapshot thread watches the space that the files of such a replica take.
@@ -86,7 +88,7 @@ public final class SnapshotWork {
 
     private SnapshotKeeper keeper() {
         if (keeper == null) {
-            keeper = new SnapshotKeeper(thread.policy, replica, jobs(), schedule, thread.budget.writes.newTicket(wakeReplica));
+            keeper = new SnapshotKeeper(thread.policy, replica, jobs(), schedule, thread.budget.writes.newTicket(wakeReplica), thread.budget.smallWrites.newTicket(wakeReplica));
         }
         return keeper;
     }
@@ -124,13 +126,6 @@ public final class SnapshotWork {
     private void discardReceived() {
         replica.store().hideAfter(replica.stateIndex());
         replica.log().inOrder(replica.store()::deleteHidden);
-    }
-
-    private void onUnwanted(final long index) {
-        if (!isClosed) {
-            keeper().release.onUnwanted(index);
-            wakeReplica.run();
-        }
     }
 
     /** Returns whether the replica needs its ticks. It needs none to wait for a permit, for the snapshot thread or for a transfer. */
@@ -287,6 +282,22 @@ public final class SnapshotWork {
     /** Loads the first snapshot of a new group on another thread, which closes the reader. */
     public void load(final SnapshotReader snapshot) {
         jobs().loadFirst(snapshot);
+    }
+
+    private final class Unwanted implements UnwantedEntries {
+        @Override
+        public void onUnwanted(final long index) {
+            if (!isClosed) {
+                keeper().release.onUnwanted(index);
+                wakeReplica.run();
+            }
+        }
+
+        @Override
+        public long costBytes(final long index) {
+            final SnapshotFile newest = replica.store().latest();
+            return newest == null || newest.head().index() >= index ? 0 : newest.length();
+        }
     }
 
     /** Builds the exchange for the first message, and wakes the replica for the messages that leave work for it. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.FrameChecksum;
+import io.balsa.disk.SnapshotRecord;
 import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.ReplicaLog;
@@ -11,6 +12,7 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.state.ReplicaState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 /** All that a replica must find again after a restart. */
 record GroupImage(
@@ -21,8 +23,16 @@ record GroupImage(
         long origin,
         long baseIndex,
         long baseTerm,
-        List<Entry> entries) {
+        List<Entry> entries,
+        long snapshotIndex) {
     record Entry(long term, int type, String payload) {}
+
+    /** Returns the snapshot that a test stores for an index. */
+    static SnapshotRecord snapshotAt(final long index) {
+        final byte[] bytes = new byte[512 * (int) (1 + index % 3)];
+        new Random(index).nextBytes(bytes);
+        return new SnapshotRecord(index, 1, bytes);
+    }
 
     /** Reads a replica, and checks that ranges and cursors agree. */
     static GroupImage of(final ReplicaStorage storage) {
@@ -45,6 +55,10 @@ record GroupImage(
             assertThat(EntryFrame.areSealed(range.buffer(), range.offset(), range.length(), new FrameChecksum()))
                     .isTrue();
         }
+        final SnapshotRecord snapshot = storage.snapshotSlot() == null ? null : storage.snapshotSlot().read();
+        if (snapshot != null) {
+            assertThat(snapshot.bytes()).isEqualTo(snapshotAt(snapshot.index()).bytes());
+        }
         return new GroupImage(
                 state.term(),
                 state.votedFor(),
@@ -53,7 +67,8 @@ record GroupImage(
                 state.readOrigin().origin().number(),
                 log.baseIndex(),
                 log.baseTerm(),
-                entries);
+                entries,
+ snapshot == null ? 0 : snapshot.index());
     }
 
     long lastIndex() {
@@ -65,12 +80,17 @@ record GroupImage(
     }
 
     GroupImage withLog(final long index, final long indexTerm, final List<Entry> kept) {
-        return new GroupImage(term, vote, lost, membership, origin, index, indexTerm, List.copyOf(kept));
+        final boolean continues = index <= snapshotIndex && snapshotIndex <= index + kept.size();
+        return new GroupImage(term, vote, lost, membership, origin, index, indexTerm, List.copyOf(kept), continues ? snapshotIndex : 0);
+    }
+
+    GroupImage withSnapshot(final long index) {
+        return new GroupImage(term, vote, lost, membership, origin, baseIndex, baseTerm, entries, index);
     }
 
     @Override
     public String toString() {
-        return "term %d, vote %d, marks %d %d %d, log %d..%d #%x"
-                .formatted(term, vote, lost, membership, origin, baseIndex, lastIndex(), entries.hashCode());
+        return "term %d, vote %d, marks %d %d %d, log %d..%d #%x, snapshot %d"
+                .formatted(term, vote, lost, membership, origin, baseIndex, lastIndex(), entries.hashCode(), snapshotIndex);
     }
 }

@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
@@ -118,6 +120,59 @@ class LogRewritesTest {
             }
         }
         assertThat(wholeCount).as("groups that needed no damaged record").isPositive();
+    }
+
+    @Test
+    void shouldLeaveNoGapBeforeTheLogWhenDamageHitsASnapshot() {
+        writeSnapshots();
+        final Set<Long> foundIndexes = new TreeSet<>();
+        for (final Path file : disk.list(HostLayout.read(disk, ROOT).logOf(0))) {
+            for (int offset = 0; offset < disk.contentOf(file).length; offset += 37 * STRIDE) {
+                final SimDisk damaged = copy();
+                damaged.damage(file, offset, new byte[] {(byte) ~disk.contentOf(file)[offset]});
+
+                repair(damaged);
+
+                try (TestLog log = new TestLog(damaged)) {
+                    for (int id = 0; id < 2; id++) {
+                        final GroupImage image = GroupImage.of(log.shared.open(id));
+                        assertThat(image.snapshotIndex()).as("at %d", offset).isBetween(image.baseIndex(), image.lastIndex());
+                        assertThat(image.lost() > 0 || image.lastIndex() == 8).isTrue();
+                        foundIndexes.add(image.snapshotIndex());
+                    }
+                }
+            }
+        }
+        assertThat(foundIndexes).containsExactly(0L, 4L, 8L);
+    }
+
+    @Test
+    void shouldExtractASnapshotRecordAsAFile() {
+        writeSnapshots();
+        final HostLayout layout = HostLayout.read(disk, ROOT);
+        final StoredLog stored = new StoredLog(layout, 0, bytes -> {});
+
+        LogRewrites.extract(layout, stored, stored.groups().get(0), Path.of("/back"), SIZES, bytes -> {});
+
+        assertThat(copy().contentOf(Path.of("/back/snapshots/00000000000000000008-00000000000000000001.snapshot")))
+                .isEqualTo(GroupImage.snapshotAt(8).bytes());
+    }
+
+    private void writeSnapshots() {
+        try (TestLog log = new TestLog(disk)) {
+            for (int id = 0; id < 2; id++) {
+                final ReplicaStorage group = log.shared.create(id, MEMBERS);
+                for (int index = 1; index <= 8; index++) {
+                    append(group.log(), 1, "x".repeat(500));
+                    if (index == 4 || (index == 8 && id == 0)) {
+                        assertThat(group.snapshotSlot().tryStore(GroupImage.snapshotAt(index))).isTrue();
+                        group.log().compactPrefix(index + 1);
+                    }
+                    log.shared.syncNow();
+                }
+            }
+            log.shared.files().checkpoint();
+        }
     }
 
     @Test

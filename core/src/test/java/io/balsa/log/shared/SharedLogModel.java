@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Changes groups at random. After a crash, each group must be in a state that it had, not older than the last one reported as durable. */
 final class SharedLogModel {
     private static final int GROUPS = 6;
-    private static final GroupImage EMPTY = new GroupImage(0, 0, 0, 0, 0, 0, 0, List.of());
+    private static final GroupImage EMPTY = new GroupImage(0, 0, 0, 0, 0, 0, 0, List.of(), 0);
 
     private enum Life {
         UNKNOWN,
@@ -175,8 +175,22 @@ final class SharedLogModel {
                 assertThat(GroupImage.of(storage)).isEqualTo(old);
             } else if (choice == 18) {
                 storage.state().writePeer(2, old.lastIndex(), false);
+            } else if (choice < 24 && some > 0) {
+                snapshot(old, some);
             } else {
                 append(1 + random.nextInt(6));
+            }
+        }
+
+        /** Like a replica, compacts without waiting for a sync. */
+        private void snapshot(final GroupImage old, final int coveredCount) {
+            final long index = old.baseIndex() + coveredCount;
+            if (storage.snapshotSlot().tryStore(GroupImage.snapshotAt(index))) {
+                add(old.withSnapshot(index));
+                if (random.nextBoolean()) {
+                    add(now().withLog(index, old.at(index).term(), old.entries().subList(coveredCount, old.entries().size())));
+                    storage.log().compactPrefix(index + 1);
+                }
             }
         }
 
@@ -189,7 +203,8 @@ final class SharedLogModel {
                     random.nextInt(9),
                     old.baseIndex(),
                     old.baseTerm(),
-                    old.entries());
+                    old.entries(),
+ old.snapshotIndex());
             add(next);
             storage.state().store(next.term(), next.vote());
             storage.state().writeLoss(next.lost());
@@ -204,7 +219,7 @@ final class SharedLogModel {
             final int version = versions.size();
             versions.add(new Version(
                     Life.REMOVED,
-                    new GroupImage(old.term(), old.vote(), lost, 0, old.origin(), 0, 0, List.of()),
+                    new GroupImage(old.term(), old.vote(), lost, 0, old.origin(), 0, 0, List.of(), 0),
                     false));
             storage = null;
             isBeingRemoved = true;

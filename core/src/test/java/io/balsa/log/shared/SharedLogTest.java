@@ -17,6 +17,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.SyncPolicy;
+import io.balsa.log.UnwantedEntries;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.format.LogConfig;
 import io.balsa.testing.Thorough;
@@ -127,6 +128,34 @@ class SharedLogTest {
 
             assertThat(askedCount).isGreaterThanOrEqualTo(groups.size());
             assertThat(log.shared.files().firstIndex()).isGreaterThan(1);
+        }
+    }
+
+    @Test
+    void shouldCopyTheEntriesOfAGroupWhoseSnapshotIsMuchLonger() {
+        try (TestLog log = new TestLog(disk)) {
+            final ReplicaLog large = log.shared.create(1, MEMBERS).log();
+            final ReplicaLog busy = log.shared.create(2, MEMBERS).log();
+            large.onUnwanted(new UnwantedEntries() {
+                @Override
+                public void onUnwanted(final long index) {
+                    throw new AssertionError("the group was asked");
+                }
+
+                @Override
+                public long costBytes(final long index) {
+                    return 1 << 20;
+                }
+            });
+            IntStream.range(0, 20).forEach(i -> append(large, 1, TEXT));
+
+            for (int i = 0; i < 500; i++) {
+                append(busy, 1, TEXT);
+                busy.compactPrefix(busy.lastIndex() + 1);
+                log.run(1);
+            }
+
+            assertThat(busy.usage().segments()).isLessThan(10);
         }
     }
 
@@ -293,7 +322,7 @@ class SharedLogTest {
             assertThat(log.shared.removedIds()).hasSize(count);
             for (int id = 0; id < count; id++) {
                 assertThat(GroupImage.of(log.shared.create(id, MEMBERS)))
-                        .isEqualTo(new GroupImage(id + 1L, 2, 1, 0, 0, 0, 0, List.of()));
+                        .isEqualTo(new GroupImage(id + 1L, 2, 1, 0, 0, 0, 0, List.of(), 0));
             }
         }
     }

@@ -199,9 +199,13 @@ final class ClusterBackup {
             if (found.clusterId() != status.clusterId() || found.nodeId() != status.nodeId()) {
                 return null;
             }
-            return groupId == null
-                    ? directory
-                    : HostLayout.read(disk, directory).directoryOf(groupId);
+            if (groupId == null) {
+                return directory;
+            }
+            // A small snapshot is a record of the shared log, which the host must read.
+            final Path folder = HostLayout.read(disk, directory).directoryOf(groupId);
+            final Path newest = SnapshotCopy.newest(disk, folder);
+            return newest != null && SnapshotCopy.describe(disk, newest).head().index() >= status.snapshotIndex() ? folder : null;
         } catch (final StorageException e) {
             // The cluster id and node id cannot be read, so do not treat this directory as the node's.
             return null;

@@ -3,6 +3,8 @@ package io.balsa.kv.tools.data;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.disk.PathText;
+import io.balsa.disk.SnapshotRecord;
+import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.TextTable;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.GroupSummary;
@@ -45,11 +47,7 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
             logs.add(new StoredLog(layout, loop, progress));
             for (final GroupSummary group : logs.get(loop).groups().values()) {
                 if (only == null || only == group.id()) {
-                    groups.add(new Group(
-                            loop,
-                            group,
-                            SnapshotInspector.inspect(
-                                    layout.disk(), layout.directoryOf(group.id()), layout.identity(), progress)));
+                    groups.add(new Group(loop, group, snapshotsOf(layout, loop, logs.get(loop), group, progress)));
                 }
             }
         }
@@ -59,6 +57,24 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
         }
         groups.sort(Comparator.comparingInt(group -> group.state().id()));
         return new HostReport(layout, logs, groups);
+    }
+
+    /** Returns the files and the record, oldest first. */
+    private static List<SnapshotReport> snapshotsOf(final HostLayout layout, final int loop, final StoredLog log, final GroupSummary group, final LongConsumer progress) {
+        final List<SnapshotReport> reports = new ArrayList<>(
+                SnapshotInspector.inspect(layout.disk(), layout.directoryOf(group.id()), layout.identity(), progress));
+        try {
+            final SnapshotRecord record = log.snapshotOf(group);
+            if (record != null) {
+                reports.add(
+                        record.index() > DataReport.newestOf(reports).index() ? reports.size() : 0,
+                        SnapshotInspector.inspect(layout.disk(), record, layout.logOf(loop)));
+            }
+        } catch (final StorageException e) {
+            // A running host may have freed the segment.
+            reports.add(new SnapshotReport(layout.logOf(loop), null, e.getMessage()));
+        }
+        return reports;
     }
 
     /** Returns one line per problem, with what to do. */

@@ -1,0 +1,76 @@
+package io.balsa.node;
+
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.testing.Spin;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A host stores small snapshots as records of its shared log. */
+class SmallSnapshotsTest extends CountingHosts {
+    private static final int ADDS = 50;
+
+    @Test
+    void shouldStartFromARecordAndSendItWithoutAFolder() {
+        start(3, SmallSnapshotsTest::withShortLogs);
+        hosts.create(IntStream.of(7), 1, 2, 3);
+        hosts.leader(7);
+        hosts.stop(3);
+        addAndCompact();
+        hosts.stop(1);
+        hosts.stop(2);
+
+        IntStream.of(1, 2, 3).forEach(hosts::start);
+
+        Spin.until(() -> IntStream.of(1, 2, 3).allMatch(id -> machine(id, 7).count == ADDS));
+        assertThat(folderOn(1)).doesNotExist();
+        assertThat(folderOn(2)).doesNotExist();
+    }
+
+    @Test
+    void shouldWriteFilesForAnOlderReleaseAndReplaceThemLater() {
+        start(1, config -> withShortLogs(config).set(NodeSetting.PEER_VERSION, 8));
+        hosts.create(IntStream.of(7), 1);
+        addAndCompact();
+        hosts.stop(1);
+        final Path snapshots = folderOn(1).resolve("snapshots");
+        assertThat(snapshots).isDirectoryContaining("glob:**.snapshot");
+
+        hosts.start(hosts.config(1).set(NodeSetting.PEER_VERSION, 0).build());
+        addAndCompact();
+
+        Spin.until(() -> snapshots.toFile().list().length == 0);
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(add(1, 7)).isEqualTo(2 * ADDS + 1);
+    }
+
+    @Test
+    void shouldForgetTheRecordOfARemovedGroup() {
+        start(1, SmallSnapshotsTest::withShortLogs);
+        hosts.create(IntStream.of(7), 1);
+        addAndCompact();
+
+        await(hosts.host(1).remove(7));
+        await(hosts.host(1).join(7, 1));
+        hosts.stop(1);
+
+        assertThat(hosts.start(1).group(7).status().snapshotIndex()).isZero();
+    }
+
+    private static NodeConfig.Builder withShortLogs(final NodeConfig.Builder config) {
+        return config.set(NodeSetting.SNAPSHOT_ENTRIES, 10).set(NodeSetting.LOG_TAIL_ENTRIES, 0);
+    }
+
+    private void addAndCompact() {
+        final long lastIndex = hosts.leader(7).status().lastIndex();
+        IntStream.range(0, ADDS).forEach(i -> add(1, 7));
+        Spin.until(() -> hosts.leader(7).status().firstIndex() > lastIndex + 1);
+    }
+
+    private Path folderOn(final int hostId) {
+        return directory.resolve("host-" + hostId + "/groups/7");
+    }
+}
