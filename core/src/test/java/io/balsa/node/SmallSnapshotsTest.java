@@ -3,6 +3,9 @@ package io.balsa.node;
 import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.disk.FileDisk;
+import io.balsa.log.directory.HostLayout;
+import io.balsa.log.shared.StoredLog;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -57,7 +60,8 @@ class SmallSnapshotsTest extends CountingHosts {
         await(hosts.host(1).join(7, 1));
         hosts.stop(1);
 
-        assertThat(hosts.start(1).group(7).status().snapshotIndex()).isZero();
+        final StoredLog log = new StoredLog(HostLayout.read(new FileDisk(), directory.resolve("host-1")), 0, bytes -> {});
+        assertThat(log.snapshotOf(log.groups().get(7))).isNull();
     }
 
     private static NodeConfig.Builder withShortLogs(final NodeConfig.Builder config) {

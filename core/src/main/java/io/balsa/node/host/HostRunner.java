@@ -225,6 +225,7 @@ public final class HostRunner implements AutoCloseable {
         }
         closed = true;
         if (dutyCycle != null && failure.get() == null) {
+            host.loops().get(0).services().snapshots().lastSnapshots().take();
             depart();
         }
         host.prepareThreadsToEnd();

@@ -4,6 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
+import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 
 /**
@@ -20,5 +21,11 @@ public record LocalReplica(Raft raft, ReplicaLog log, LogOrigin origin, Snapshot
     /** Returns the index up to which the node has applied entries or installed a snapshot. */
     long stateIndex() {
         return Math.max(log.baseIndex(), apply.appliedIndex());
+    }
+
+    /** Returns the length of the newest snapshot, 0 for none. */
+    long snapshotBytes() {
+        final SnapshotFile newest = store.latest();
+        return newest == null ? 0 : newest.length();
     }
 }

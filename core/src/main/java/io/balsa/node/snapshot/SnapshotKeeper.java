@@ -179,9 +179,10 @@ final class SnapshotKeeper {
 
     private void onBegun(final @Nullable AppliedSnapshot taken) {
         if (taken == null) {
-            schedule.onUnsupported();
             permit.release();
-            SnapshotEvents.unsupported(policy.nodeId());
+            if (schedule.onUnsupported()) {
+                SnapshotEvents.unsupported(policy.nodeId());
+            }
             return;
         }
         writer.offer(taken, recordBytes());

@@ -2,7 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.snapshot.SnapshotFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the next snapshot of a replica is due.
@@ -14,6 +14,8 @@ import io.balsa.snapshot.SnapshotFile;
  * (dissertation, 5.1.2). A node reads its log at each start, so the configured limit keeps the start fast. The comparison with the last
  * snapshot keeps the node from writing snapshots all the time. If the disk has little free space, a snapshot is taken even earlier
  * ({@link SnapshotSpace}).
+ *
+ * <p>A replica with a long log also takes an {@link EarlySnapshot} when it is idle or stops.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -28,6 +30,7 @@ final class SnapshotSchedule {
 
     private final SnapshotThread thread;
     private final LocalReplica replica;
+    private final Runnable wakeReplica;
     private long nextIndex;
     /** Index from which the node measures the length of the log, to decide when the next snapshot is due. */
     private long plannedAfter;
@@ -40,10 +43,13 @@ final class SnapshotSchedule {
 
     private long failedIndex;
     private boolean isSupported = true;
+    private boolean takesEarly = true;
+    private @Nullable EarlySnapshot early;
 
-    SnapshotSchedule(final SnapshotThread thread, final LocalReplica replica) {
+    SnapshotSchedule(final SnapshotThread thread, final LocalReplica replica, final Runnable wakeReplica) {
         this.thread = thread;
         this.replica = replica;
+        this.wakeReplica = wakeReplica;
         planNext();
     }
 
@@ -67,6 +73,10 @@ final class SnapshotSchedule {
     }
 
     private long wantedIndex() {
+        return early != null && early.isDue() ? Math.min(plannedAfter + 1, neededIndex()) : neededIndex();
+    }
+
+    private long neededIndex() {
         return requestedIndex != 0 && requestedIndex > newestIndex() ? Math.min(requestedIndex, nextIndex) : nextIndex;
     }
 
@@ -87,11 +97,43 @@ final class SnapshotSchedule {
                         && state.recordBytes() > Math.min(thread.policy.mostLogBytes() / RECORDS_SHARE, roomBytes))) {
             nextIndex = Math.min(nextIndex, appliedIndex);
         }
+        if (early == null && takesEarly && EarlySnapshot.isWorthwhile(replica, plannedAfter)) {
+            early = new EarlySnapshot(thread, wakeReplica, replica.snapshotBytes());
+            // The replica must learn that it has a clock now.
+            wakeReplica.run();
+        }
+        if (early != null) {
+            early.onBusy();
+        }
     }
 
-    void onUnsupported() {
-        isSupported = false;
-        failedIndex = replica.apply().appliedIndex();
+    void tick() {
+        if (early != null) {
+            early.tick();
+        }
+    }
+
+    /** Returns through how many ticks the replica can sleep, {@link #NEVER} for all. */
+    long quietTicks() {
+        return early == null ? NEVER : early.quietTicks();
+    }
+
+    /** Handles a state machine without snapshots. Returns false if only an early snapshot was due, which need not be reported. */
+    boolean onUnsupported() {
+        takesEarly = false;
+        cancelEarly();
+        if (replica.apply().appliedIndex() >= neededIndex()) {
+            isSupported = false;
+            failedIndex = replica.apply().appliedIndex();
+        }
+        return !isSupported;
+    }
+
+    void cancelEarly() {
+        if (early != null) {
+            early.close();
+            early = null;
+        }
     }
 
     void onFailed(final long index) {
@@ -129,8 +171,10 @@ final class SnapshotSchedule {
         final int slot = Math.floorMod(membership.slotOf(thread.policy.nodeId()), members);
         final long mostLogBytes = thread.policy.mostLogBytes();
         plannedAfter = index;
-        final SnapshotFile newest = replica.store().latest();
-        dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
+        cancelEarly();
+        // Many entries may have arrived while the snapshot was written.
+        nextLookIndex = 0;
+        dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, replica.snapshotBytes());
         final long offset = everyEntries * slot / members;
         // Each member has its own offset. The index of the next snapshot is this offset plus a multiple of
         // everyEntries. It is at least everyEntries / 2 after the last snapshot.

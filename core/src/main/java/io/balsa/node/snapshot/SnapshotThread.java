@@ -42,6 +42,7 @@ public final class SnapshotThread implements Agent {
     private final Set<SnapshotJobs> watched = new LinkedHashSet<>();
     private final List<SplitThread> splitThreads;
     private final ParkUntil idleStrategy;
+    private final LastSnapshots lastSnapshots = new LastSnapshots();
     private boolean waitsForTime;
     private long watchedNs;
     private volatile boolean isClosed;
@@ -71,6 +72,10 @@ public final class SnapshotThread implements Agent {
     /** Returns the agents that must run beside this one, and end before it. */
     public List<SplitThread> splitThreads() {
         return splitThreads;
+    }
+
+    public LastSnapshots lastSnapshots() {
+        return lastSnapshots;
     }
 
     synchronized void addSplitJob(final SnapshotJobs jobs, final IntSupplier step) {

@@ -7,7 +7,6 @@ import io.balsa.log.directory.LogOrigin;
 import io.balsa.node.replica.peers.PeerOrigins;
 import io.balsa.node.replica.peers.SnapshotMessageHandler;
 import io.balsa.node.replica.peers.SnapshotPublisher;
-import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotReader;
@@ -61,7 +60,7 @@ public final class SnapshotWork {
         this.nodeIds = nodeIds;
         this.replica = replica;
         this.wakeReplica = wakeReplica;
-        schedule = new SnapshotSchedule(thread, replica);
+        schedule = new SnapshotSchedule(thread, replica, wakeReplica);
         requests = new SnapshotRequests(replica.apply(), schedule, this::jobs, egress, wakeReplica);
         replica.origin().beforeOtherLog(this::discardReceived);
         replica.log().onUnwanted(new Unwanted());
@@ -131,6 +130,11 @@ public final class SnapshotWork {
     /** Returns whether the replica needs its ticks. It needs none to wait for a permit, for the snapshot thread or for a transfer. */
     public boolean isUnderWay() {
         return (keeper != null && keeper.needsTicks()) || (exchange != null && exchange.needsTicks()) || requests.needsTicks();
+    }
+
+    /** Returns through how many ticks from now the replica can sleep unless it {@link #isUnderWay}; {@link Long#MAX_VALUE} for all. */
+    public long quietTicks() {
+        return schedule.quietTicks();
     }
 
     /** Returns false if applying entries up to this index cannot have made a snapshot due. */
@@ -211,8 +215,9 @@ public final class SnapshotWork {
     public void tick() {
         if (keeper != null || !replica.log().whyNoRoom().isEmpty()) {
             keeper().tick();
-            planAndWake();
         }
+        schedule.tick();
+        planAndWake();
     }
 
     /** Does the part of the snapshot work that runs on the consensus thread. */
@@ -251,6 +256,7 @@ public final class SnapshotWork {
      */
     public boolean tryClose() {
         requests.close();
+        schedule.cancelEarly();
         final SnapshotJobs built = stopBuilding();
         if (built == null) {
             return true;
@@ -295,8 +301,7 @@ public final class SnapshotWork {
 
         @Override
         public long costBytes(final long index) {
-            final SnapshotFile newest = replica.store().latest();
-            return newest == null || newest.head().index() >= index ? 0 : newest.length();
+            return newestIndex() >= index ? 0 : replica.snapshotBytes();
         }
     }
 

@@ -184,7 +184,7 @@ class SnapshotKeeperTest {
         final SnapshotThread thread = new SnapshotThread(policy, 1, () -> 0, false);
         final SnapshotJobs jobs = new SnapshotJobs(thread, MEMBERS::voters, replica, () -> {});
         writer = jobs.writer;
-        schedule = new SnapshotSchedule(thread, replica);
+        schedule = new SnapshotSchedule(thread, replica, () -> {});
         installer = new SnapshotInstaller(1, replica, jobs, schedule);
         return new SnapshotKeeper(policy, replica, jobs, schedule, permits.newTicket(() -> wakeCount++), new Permits(1).newTicket(() -> {}));
     }

@@ -59,7 +59,7 @@ class SnapshotThreadTest {
     private final List<Group> groups = new ArrayList<>();
     private long nowNs;
     private final SnapshotThread thread = new SnapshotThread(
-            new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, CHUNK, 0, WRITE_BYTES_PER_SECOND, false, 0, 1024, false, true, 10_000_000),
+            new SnapshotPolicy(1, 1_000_000, Long.MAX_VALUE, 0, CHUNK, 0, WRITE_BYTES_PER_SECOND, false, 0, 1024, false, true, 10_000_000),
             SEND_BYTES_PER_SECOND,
             () -> nowNs,
             true);
@@ -112,6 +112,44 @@ class SnapshotThreadTest {
 
             assertThat(receiver.askedIds.isEmpty()).isEqualTo(spareBytes < STATE_BYTES);
         }
+    }
+
+    @Test
+    void shouldTakeAnEarlySnapshotOnlyWhenIdleWithALongLog() throws IOException {
+        final Group group = new Group(false);
+        group.applyEntries(EarlySnapshot.LEAST_ENTRIES - 100);
+        assertThat(group.work.quietTicks()).isEqualTo(Long.MAX_VALUE);
+        for (int i = 0; i < 3; i++) {
+            nowNs += EarlySnapshot.IDLE_NS - 1;
+            group.work.tick();
+            group.applyEntries(100);
+        }
+        assertThat(group.work.quietTicks()).isEqualTo(EarlySnapshot.IDLE_NS / thread.policy.tickNs());
+        assertThat(group.work.isUnderWay()).isFalse();
+        runForSeconds(2);
+        assertThat(group.store.latest()).isNull();
+
+        nowNs += EarlySnapshot.IDLE_NS;
+        group.work.tick();
+        runForSeconds(5);
+
+        assertThat(group.store.newestIndex()).isEqualTo(group.apply.appliedIndex());
+        assertThat(group.work.quietTicks()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void shouldNotWriteALargeStateAgainForFewEntries() throws IOException {
+        final Group group = new Group(false);
+        final int lengthBytes = 12_000 * EarlySnapshot.MOST_BYTES_PER_ENTRY;
+        try (SnapshotWriter writer = SnapshotWriter.create(group.store, group.store.nextHead(1, 1, MEMBERS))) {
+            writer.write(new UnsafeBuffer(new byte[lengthBytes]), 0, lengthBytes);
+            writer.publish();
+        }
+
+        group.applyEntries(11_000);
+        assertThat(group.work.quietTicks()).isEqualTo(Long.MAX_VALUE);
+        group.applyEntries(2_000);
+        assertThat(group.work.quietTicks()).isLessThan(Long.MAX_VALUE);
     }
 
     private long writeSnapshots(final int count) throws IOException {
@@ -183,6 +221,19 @@ class SnapshotThreadTest {
                     () -> {});
             work.connect(new SnapshotPublisher(this, 0), new PeerOrigins(1, raft.origins(), origin), () -> {});
             groups.add(this);
+        }
+
+        void applyEntries(final int count) {
+            for (int i = 0; i < count; i++) {
+                log.append(log.lastIndex() + 1, 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+                log.prepare();
+            }
+            log.force();
+            apply.onCommit(log.lastIndex());
+            while (apply.appliedIndex() < log.lastIndex()) {
+                apply.doWork();
+            }
+            work.doWork();
         }
 
         @Override
