@@ -9,20 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the state machine whether a client may administer the cluster, see {@link StateMachine#checkAdministrator}.
  *
- * <p>Threading: the thread that runs the {@link ApplyAgent}, between calls of {@link ApplyAgent#doWork}.
+ * <p>Threading: the duty cycle.
  */
 public final class AdministratorCheck {
-    private final StateMachine stateMachine;
-    private final ApplyAgent apply;
+    private final ReplicatedState state;
 
-    AdministratorCheck(final StateMachine stateMachine, final ApplyAgent apply) {
-        this.stateMachine = stateMachine;
-        this.apply = apply;
+    AdministratorCheck(final ReplicatedState state) {
+        this.state = state;
     }
 
     /** Returns whether the state machine can decide now. It cannot decide while it loads a snapshot, or runs on the apply thread. */
     public boolean isPossible() {
-        return apply.isAtHand();
+        return state.progress.isAtHand();
     }
 
     /**
@@ -32,12 +30,12 @@ public final class AdministratorCheck {
      * @param term the current term of a leader
      */
     public boolean isCurrent(final long term) {
-        return apply.appliedTerm() == term;
+        return state.progress.termOnCycle() == term;
     }
 
     /** Returns whether the rights are at least as new as all rights that this node has enforced, see {@link RightsGuard}. */
     public boolean areRightsTrusted() {
-        return apply.rights().areRightsTrusted();
+        return state.rights.areRightsTrusted();
     }
 
     /**
@@ -46,15 +44,15 @@ public final class AdministratorCheck {
      * @param credentials the credentials that the client has sent
      */
     public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
-        apply.requireNotLent();
-        final String user = apply.users().ofConnection(connectionId);
-        if (!apply.users().mayAdminister(user)) {
+        state.progress.requireNotLent();
+        final String user = state.users().ofConnection(connectionId);
+        if (!state.users().mayAdminister(user)) {
             return "this client may not administer the group: user=" + (user.isEmpty() ? "none" : user)
                     + "; use a certificate whose name is in the host's setting admin.users";
         }
-        apply.runningCall().begin(ServiceCall.ADMISSION);
+        state.runningCall().begin(ServiceCall.ADMISSION);
         try {
-            stateMachine.checkAdministrator(user, credentials);
+            state.machine.checkAdministrator(user, credentials);
             return null;
         } catch (final CommandRejectedException e) {
             return String.valueOf(e.getMessage());
@@ -63,7 +61,7 @@ public final class AdministratorCheck {
             MachineCalls.throwUnlessHarmless(e);
             return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
         } finally {
-            apply.runningCall().end();
+            state.runningCall().end();
         }
     }
 }

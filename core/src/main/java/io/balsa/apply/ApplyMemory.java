@@ -30,7 +30,8 @@ public final class ApplyMemory {
     /** The memory that all {@link WaitingAnswers} hold. */
     final AtomicLong waitingAnswerBytes = new AtomicLong();
 
-    private final CallScratch scratch;
+    final ApplyScratch applyScratch;
+
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private LongPredicate isOpen = connectionId -> true;
 
@@ -46,7 +47,7 @@ public final class ApplyMemory {
         this.batchLimit = batchLimit;
         this.maxResponseLength = maxResponseLength;
         this.hasGroups = hasGroups;
-        scratch = new CallScratch(maxResponseLength);
+        applyScratch = new ApplyScratch(maxResponseLength);
         queries = new BufferPool(GROUPS_PER_POOL * readQueueBytes);
         replies = new BufferPool(GROUPS_PER_POOL * 2 * (PendingReply.MOST_STAGED_BYTES + maxResponseLength));
         lateAnswers = new BufferPool(
@@ -76,6 +77,6 @@ public final class ApplyMemory {
 
     /** Returns the scratch for calls on the loop. */
     public CallScratch scratch() {
-        return scratch;
+        return applyScratch.calls;
     }
 }

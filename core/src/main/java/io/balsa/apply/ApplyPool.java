@@ -1,6 +1,5 @@
 package io.balsa.apply;
 
-import io.balsa.apply.call.CallScratch;
 import io.balsa.pool.Permits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public final class ApplyPool {
         while (threads.size() < threadCount) {
             // A single replica is never called on two threads at once, so one scratch does for both.
             threads.add(new ApplyThread(
-                    this, memory.hasGroups ? new CallScratch(memory.maxResponseLength) : memory.scratch()));
+                    this, memory.hasGroups ? new ApplyScratch(memory.maxResponseLength) : memory.applyScratch));
         }
     }
 

@@ -11,11 +11,11 @@ import org.agrona.concurrent.Agent;
  */
 public final class ApplyThread implements Agent {
     private final ApplyPool pool;
-    private final CallScratch scratch;
+    private final ApplyScratch scratch;
     private final ParkUntil idleStrategy;
     private volatile boolean isBusy;
 
-    ApplyThread(final ApplyPool pool, final CallScratch scratch) {
+    ApplyThread(final ApplyPool pool, final ApplyScratch scratch) {
         this.pool = pool;
         this.scratch = scratch;
         idleStrategy = new ParkUntil(pool::hasTurn, () -> ParkUntil.USUAL_NS);
@@ -61,6 +61,6 @@ public final class ApplyThread implements Agent {
 
     /** Returns the scratch for calls on this thread. */
     public CallScratch scratch() {
-        return scratch;
+        return scratch.calls;
     }
 }

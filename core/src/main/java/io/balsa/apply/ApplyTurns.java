@@ -1,11 +1,11 @@
 package io.balsa.apply;
 
-import io.balsa.apply.call.CallScratch;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.log.LogCursor;
 import io.balsa.pool.Permits;
-import io.balsa.snapshot.SnapshotHead;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an {@link ApplyAgent} beside the duty cycle. The cycle lends the agent to an {@link ApplyThread} for one <em>turn</em>: a batch of
- * entries and queries, or the start of a snapshot. Between two turns, the cycle owns the agent. So the state needs no locks.
+ * Runs an {@link Applier} beside the duty cycle. The cycle lends the state to an {@link ApplyThread} for one <em>turn</em>: a batch of
+ * entries and queries, or the start of a snapshot. Between two turns, the cycle owns the state. So it needs no locks.
  *
  * <p>During a turn, the cycle replicates, commits, confirms reads and fills the {@link EntryRing}. Work that needs the state waits for the
  * end of the turn, but the cycle never does. That work includes the admission of commands, so a slow state machine slows its clients down.
@@ -27,7 +27,8 @@ public final class ApplyTurns {
 
     private record MembershipEntry(long index, byte[] payload) {}
 
-    private final ApplyAgent agent;
+    private final Applier applier;
+    private final ApplyProgress progress;
     private final ApplyPool pool;
     private final ApplyMemory memory;
     private final Permits.Ticket permit;
@@ -43,7 +44,6 @@ public final class ApplyTurns {
 
     private @Nullable Throwable thrown;
     private boolean waitsForRing;
-    private boolean isLent;
     private boolean isWanted;
     private long lentTicks;
     /** An earlier commit index. When it is applied, the current commit index replaces it. */
@@ -58,29 +58,26 @@ public final class ApplyTurns {
     private boolean isEntryWaiting;
 
     private @Nullable Consumer<@Nullable AppliedSnapshot> snapshotTaker;
-    private @Nullable SnapshotHead snapshotHead;
+    private @Nullable Supplier<@Nullable AppliedSnapshot> snapshotStart;
     private @Nullable AppliedSnapshot snapshot;
 
-    /** The applied term at the start of the turn. */
-    long appliedTerm;
-    /** The active command version at the start of the turn. */
-    int commandVersion;
-
-    ApplyTurns(final ApplyAgent agent, final ApplyPool pool, final LogCursor log, final MembershipHandler memberships) {
-        this.agent = agent;
+    ApplyTurns(final Applier applier, final ApplyPool pool) {
+        this.applier = applier;
         this.pool = pool;
-        this.log = log;
-        this.memberships = memberships;
-        memory = agent.memory();
-        permit = pool.permits.newTicket(agent::wake);
+        progress = applier.progress;
+        memory = applier.memory;
+        log = applier.entries.cursor();
+        memberships = applier.entries.leaveCycle(this::onMembershipEntry);
+        applier.leaveCycle(pool);
+        permit = pool.permits.newTicket(applier::wake);
     }
 
     /** Returns whether a turn has ended, and {@link #takeBack} is due. */
     public boolean isPending() {
-        return isLent && !isRunning;
+        return progress.isLent() && !isRunning;
     }
 
-    /** Takes the agent back if its turn has ended. Returns the amount of work. */
+    /** Takes the state back if its turn has ended. Returns the amount of work. */
     public int takeBack() {
         if (!isPending()) {
             return 0;
@@ -88,10 +85,13 @@ public final class ApplyTurns {
         if (thrown != null) {
             LangUtil.rethrowUnchecked(thrown);
         }
-        isLent = false;
+        progress.takeBack();
         lentTicks = 0;
         shareRing();
-        agent.trim();
+        final QueryRunner queries = applier.openQueries();
+        if (queries != null) {
+            queries.trim();
+        }
         while (!membershipEntries.isEmpty()) {
             applyMembership(membershipEntries.remove());
         }
@@ -99,28 +99,28 @@ public final class ApplyTurns {
         if (taker != null) {
             final AppliedSnapshot taken = snapshot;
             snapshotTaker = null;
-            snapshotHead = null;
+            snapshotStart = null;
             snapshot = null;
             taker.accept(taken);
         }
         return 1;
     }
 
-    /** Fills the ring, and starts a turn if the agent is free and has work. Returns the amount of work. */
+    /** Fills the ring, and starts a turn if the state is at hand and has work. Returns the amount of work. */
     public int lend() {
         waitsForRing = false;
-        if (isLent) {
+        if (progress.isLent()) {
             return entries == null || memory.hasGroups ? 0 : feed(entries);
         }
-        final int work = agent.isAwaitingRestore() ? 0 : tryStart();
-        if (!isLent && !waitsForRing) {
+        final int work = progress.isAwaitingRestore() ? 0 : tryStart();
+        if (!progress.isLent() && !waitsForRing) {
             shareRing();
         }
         return work;
     }
 
     private int tryStart() {
-        if (snapshotHead != null) {
+        if (snapshotStart != null) {
             start();
             return 1;
         }
@@ -128,7 +128,7 @@ public final class ApplyTurns {
             isWanted = false;
             return 1;
         }
-        if (!agent.hasWork(agent.readableIndex())) {
+        if (!applier.hasWork(applier.readableIndex())) {
             return 0;
         }
         if (entries == null) {
@@ -137,18 +137,18 @@ public final class ApplyTurns {
                 return 0;
             }
             entries = pool.takeRing();
-            agent.readFrom(entries);
+            applier.entries.readFrom(entries);
         }
         final int fed = feed(entries);
-        if (agent.hasWork(fedIndex)) {
+        if (applier.hasWork(fedIndex)) {
             start();
         }
-        return isLent ? 1 : fed;
+        return progress.isLent() ? 1 : fed;
     }
 
     /** Lets other groups use the ring, unless an unfinished entry is in it. */
     private void shareRing() {
-        if (memory.hasGroups && (entries == null || !agent.isInEntry())) {
+        if (memory.hasGroups && (entries == null || !applier.entries.isInEntry())) {
             releaseRing();
         }
     }
@@ -158,48 +158,46 @@ public final class ApplyTurns {
             entries.seek(Long.MAX_VALUE);
             pool.release(entries);
             entries = null;
-            fedIndex = fedIndex == agent.appliedIndex() ? fedIndex : -1;
+            fedIndex = fedIndex == progress.appliedIndex() ? fedIndex : -1;
         }
         permit.release();
     }
 
     /** Runs the turn. Threading: an apply thread. */
-    void run(final CallScratch scratch) {
-        agent.use(scratch);
+    void run(final ApplyScratch scratch) {
+        applier.use(scratch);
         try {
-            if (snapshotHead == null) {
-                agent.doWork();
+            if (snapshotStart == null) {
+                applier.doWork(scratch);
             } else {
-                snapshot = agent.beginSnapshot(snapshotHead);
+                snapshot = snapshotStart.get();
             }
         } catch (final Throwable e) {
             thrown = e;
         }
-        agent.use(memory.scratch());
+        applier.use(memory.applyScratch);
         isRunning = false;
-        agent.wake();
+        applier.wake();
     }
 
     private void start() {
-        appliedTerm = agent.appliedTerm();
-        commandVersion = agent.commandVersion();
-        isLent = true;
+        progress.lend();
         isRunning = true;
         pool.start(this);
     }
 
     private int feed(final EntryRing ring) {
-        if (!isLent && agent.appliedIndex() >= fedIndex) {
+        if (!progress.isLent() && progress.appliedIndex() >= fedIndex) {
             // Free the last record: a long entry may wait for its buffer.
-            ring.seek(agent.appliedIndex() + 1);
-            if (agent.appliedIndex() > fedIndex) {
+            ring.seek(progress.appliedIndex() + 1);
+            if (progress.appliedIndex() > fedIndex) {
                 // The node has started, or has loaded a snapshot.
-                fedIndex = agent.appliedIndex();
+                fedIndex = progress.appliedIndex();
                 isEntryWaiting = false;
                 log.seek(fedIndex + 1);
             }
         }
-        final long untilIndex = agent.readableIndex();
+        final long untilIndex = applier.readableIndex();
         int count = 0;
         while (count < memory.batchLimit && (isEntryWaiting || log.tryNext(untilIndex))) {
             isEntryWaiting = !ring.offer(log);
@@ -218,12 +216,12 @@ public final class ApplyTurns {
     }
 
     void tick() {
-        lentTicks += isLent ? 1 : 0;
-        final long appliedIndex = agent.appliedIndex();
+        lentTicks += progress.isLent() ? 1 : 0;
+        final long appliedIndex = progress.appliedIndex();
         if (appliedIndex < awaitedIndex) {
             awaitedTicks++;
         } else {
-            awaitedIndex = agent.commitIndex();
+            awaitedIndex = progress.commitIndex();
             lastAwaitedTicks = appliedIndex < awaitedIndex ? awaitedTicks : 0;
             awaitedTicks = 0;
         }
@@ -237,27 +235,24 @@ public final class ApplyTurns {
         return lentTicks;
     }
 
-    boolean isLent() {
-        return isLent;
-    }
-
     boolean isFarBehind() {
-        return agent.commitIndex() - agent.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
+        return progress.commitIndex() - progress.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
     }
 
-    /** If the agent is lent, keeps it for one whole cycle after this turn. */
+    /** If the state is lent, keeps it for one whole cycle after this turn. */
     void want() {
-        isWanted |= isLent;
+        isWanted |= progress.isLent();
     }
 
     /** Makes the next turn begin a snapshot. That turn must start in this cycle. */
-    void beginSnapshot(final SnapshotHead head, final Consumer<@Nullable AppliedSnapshot> taker) {
-        snapshotHead = head;
+    void beginSnapshot(
+            final Supplier<@Nullable AppliedSnapshot> start, final Consumer<@Nullable AppliedSnapshot> taker) {
+        snapshotStart = start;
         snapshotTaker = taker;
     }
 
     /** Keeps a membership entry until the end of the turn, because only the cycle may call the core. Threading: the apply thread. */
-    void onMembershipEntry(final long index, final DirectBuffer buffer, final int offset, final int length) {
+    private void onMembershipEntry(final long index, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] payload = new byte[length];
         buffer.getBytes(offset, payload);
         membershipEntries.add(new MembershipEntry(index, payload));

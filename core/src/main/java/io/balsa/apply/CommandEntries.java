@@ -2,71 +2,60 @@ package io.balsa.apply;
 
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
 /**
  * Applies the entries that contain commands, each command exactly once, and answers the clients.
  *
- * <p>Threading: the apply thread. Any thread may call {@link #count}.
+ * <p>Threading: the apply thread.
  */
 final class CommandEntries {
     private final SessionTable sessions;
     private final MachineCalls calls;
-    private final CommandVersion version;
-    private final ReplicatedClock clock;
+    private final ApplyProgress progress;
     private final PendingReply reply;
     private final int maxResponseLength;
-    private final EntryCommand command;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
-    private final AtomicLong count = new AtomicLong();
+    private final Splits splits;
 
     /** @param maxResponseLength maximum length of a response in bytes; used only as long as the log contains no limit */
     CommandEntries(
             final SessionTable sessions,
             final MachineCalls calls,
-            final CommandVersion version,
-            final ReplicatedClock clock,
             final PendingReply reply,
             final Splits splits,
             final int maxResponseLength) {
         this.sessions = sessions;
         this.calls = calls;
-        this.version = version;
-        this.clock = clock;
+        progress = calls.progress();
         this.reply = reply;
         this.maxResponseLength = maxResponseLength;
-        command = new EntryCommand(sessions, splits);
-    }
-
-    /** Returns the number of commands applied since the start, not counting duplicates. */
-    long count() {
-        return count.getAcquire();
+        this.splits = splits;
     }
 
     /**
      * Applies the command at the cursor, unless the session table rejects the command or finds that it is a duplicate.
      * Returns whether the state machine was called.
      */
-    boolean apply(final LogCursor cursor) {
+    boolean apply(final LogCursor cursor, final ApplyScratch scratch) {
+        final CommandEntryDecoder commandEntry = scratch.commandEntry;
         final ResponseBuffer response = calls.response();
         final DirectBuffer buffer = cursor.buffer();
         final int offset = cursor.payloadOffset();
         PayloadLength.check(cursor, CommandEntryDecoder.BLOCK_LENGTH);
-        commandEntry.wrapAndApplyHeader(buffer, offset, header);
+        commandEntry.wrapAndApplyHeader(buffer, offset, scratch.header);
         final long sessionId = commandEntry.sessionId();
         final long sequence = commandEntry.sequence();
 
         switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
             case APPLY -> {
-                final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-                final ResponseStatus status =
-                        applyOnce(cursor, sessionId, buffer, offset + headLength, cursor.payloadLength() - headLength);
+                final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + scratch.header.blockLength();
+                scratch.command.wrap(cursor, headLength, sessionId, progress);
+                final ResponseStatus status = applyOnce(scratch.command);
                 reply.command(sessionId, sequence, status, response.sendLength());
                 return true;
             }
@@ -83,14 +72,8 @@ final class CommandEntries {
         return false;
     }
 
-    private ResponseStatus applyOnce(
-            final LogCursor cursor,
-            final long sessionId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        command.wrap(
-                cursor.index(), cursor.term(), sessionId, version.inForce(), clock.timeMs(), buffer, offset, length);
+    private ResponseStatus applyOnce(final EntryCommand command) {
+        command.lend(sessions, splits);
         final ResponseBuffer response = calls.response();
         final int limit = sessions.maxResponseBytes();
         response.open(limit == 0 ? maxResponseLength : limit);
@@ -98,7 +81,7 @@ final class CommandEntries {
         command.revoke();
         response.seal();
         sessions.complete(status, response.bytes(), 0, response.sendLength());
-        count.setRelease(count.getPlain() + 1);
+        progress.onCommand();
         return status;
     }
 }

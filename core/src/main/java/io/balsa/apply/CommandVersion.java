@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.VersionEntryDecoder;
 import io.balsa.log.LogCursor;
@@ -13,19 +14,20 @@ import io.balsa.statemachine.UnknownVersionException;
  */
 final class CommandVersion {
     private final int newest;
-    private int inForce;
+    private final ApplyProgress progress;
 
     /** @param newest newest version that the state machine can apply */
-    CommandVersion(final int newest) {
+    CommandVersion(final int newest, final ApplyProgress progress) {
         if (newest < 0 || newest > StateMachine.MAX_COMMAND_VERSION) {
             throw new IllegalArgumentException("the state machine returns an invalid command version: version=" + newest
                     + "; return a version from 0 to " + StateMachine.MAX_COMMAND_VERSION);
         }
         this.newest = newest;
+        this.progress = progress;
     }
 
     int inForce() {
-        return inForce;
+        return progress.commandVersion();
     }
 
     /**
@@ -38,13 +40,13 @@ final class CommandVersion {
                 .wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), new MessageHeaderDecoder())
                 .commandVersion();
         check(version);
-        inForce = Math.max(inForce, version);
+        progress.commandVersion(Math.max(inForce(), version));
     }
 
     /** Activates the command version that is stored in a loaded snapshot. */
     void restore(final int version) {
         check(version);
-        inForce = version;
+        progress.commandVersion(version);
     }
 
     private void check(final int version) {

@@ -1,12 +1,15 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.BorrowedViews;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.log.LogCursor;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command that is read directly from its log entry, without a copy. The buffer that the state machine gets ends where the command ends,
@@ -16,42 +19,36 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class EntryCommand implements CommittedCommand {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
-    private final SessionTable sessions;
-    private final Splits splits;
-    private boolean isRunning;
+    // Both are null outside the callback.
+    private @Nullable SessionTable sessions;
+    private @Nullable Splits splits;
+
     private long index;
     private long term;
     private long sessionId;
     private int version;
     private long timeMs;
 
-    EntryCommand(final SessionTable sessions, final Splits splits) {
-        this.splits = splits;
-        this.sessions = sessions;
+    /** Sets the command. It follows a head of {@code headLength} bytes in the payload of an entry. */
+    void wrap(final LogCursor entry, final int headLength, final long session, final ApplyProgress progress) {
+        index = entry.index();
+        term = entry.term();
+        sessionId = session;
+        version = progress.commandVersion();
+        timeMs = progress.timeMs();
+        view.wrap(entry.buffer(), entry.payloadOffset() + headLength, entry.payloadLength() - headLength);
     }
 
-    /** Sets the command. */
-    void wrap(
-            final long entryIndex,
-            final long entryTerm,
-            final long session,
-            final int versionInForce,
-            final long clusterTimeMs,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        isRunning = true;
-        index = entryIndex;
-        term = entryTerm;
-        sessionId = session;
-        version = versionInForce;
-        timeMs = clusterTimeMs;
-        view.wrap(buffer, offset, length);
+    /** Gives the command access to its replica, for one callback. */
+    void lend(final SessionTable ownSessions, final Splits ownSplits) {
+        sessions = ownSessions;
+        splits = ownSplits;
     }
 
     /** Revokes access to the command after the callback has returned. */
     void revoke() {
-        isRunning = false;
+        sessions = null;
+        splits = null;
         if (BorrowedViews.REVOKED) {
             view.wrap(0, 0);
         }
@@ -74,7 +71,7 @@ final class EntryCommand implements CommittedCommand {
 
     @Override
     public String user() {
-        final String owner = sessions.ownerOf(sessionId);
+        final String owner = sessions == null ? null : sessions.ownerOf(sessionId);
         return owner == null ? "" : owner;
     }
 
@@ -105,7 +102,7 @@ final class EntryCommand implements CommittedCommand {
 
     @Override
     public void split(final int groupId, final StateSnapshot part, final long... timerIds) {
-        if (!isRunning) {
+        if (splits == null) {
             throw new IllegalStateException(
                     "a command is used after its call: newGroup=" + groupId + "; split inside apply");
         }

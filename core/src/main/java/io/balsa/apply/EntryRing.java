@@ -22,7 +22,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  *
  * <p>A payload that is too long for a record goes into a separate buffer. The ring holds at most one such entry.
  *
- * <p>Threading: the duty cycle calls {@link #offer}. The owner of the {@link ApplyAgent} calls all other methods.
+ * <p>Threading: the duty cycle calls {@link #offer}. The owner of the state calls all other methods.
  */
 final class EntryRing implements LogCursor {
     private static final int INDEX_OFFSET = 0;

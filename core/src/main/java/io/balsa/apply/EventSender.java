@@ -1,13 +1,12 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EventBatch;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends events to the clients of this node. A client asks for the events that follow the last event it has received. It
@@ -23,8 +22,7 @@ final class EventSender {
     private final SessionEvents events;
     private final EgressRing egress;
     private final int maxAnswerLength;
-    /** Null until a client asks. Most groups of a host never have events. */
-    private @Nullable Long2ObjectHashMap<Request> requestBySession;
+    private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
     /** Requests whose answer may be ready now. */
     private final ArrayDeque<Request> due = new ArrayDeque<>(0);
 
@@ -48,9 +46,6 @@ final class EventSender {
      * connections, only the request of the newest connection (the highest id) is kept.
      */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
-        if (requestBySession == null) {
-            requestBySession = new Long2ObjectHashMap<>();
-        }
         Request request = requestBySession.get(sessionId);
         if (request == null) {
             request = new Request(sessionId);
@@ -67,7 +62,7 @@ final class EventSender {
 
     /** Called when a session has a new event or has ended. */
     void onChanged(final long sessionId) {
-        final Request request = requestBySession == null ? null : requestBySession.get(sessionId);
+        final Request request = requestBySession.get(sessionId);
         if (request != null) {
             addDue(request);
         }
@@ -75,14 +70,12 @@ final class EventSender {
 
     /** Called after a snapshot has replaced all sessions and events. */
     void onRestored() {
-        if (requestBySession != null) {
-            requestBySession.values().forEach(this::addDue);
-        }
+        requestBySession.values().forEach(this::addDue);
     }
 
     /** Returns the number of open sessions whose clients have asked for events. */
     int requestCount() {
-        return requestBySession == null ? 0 : requestBySession.size();
+        return requestBySession.size();
     }
 
     /** Returns whether {@link #run} has a request to check. */
@@ -111,7 +104,10 @@ final class EventSender {
                 limit.onDone();
             }
         }
-        return limit.count();
+        if (due.isEmpty()) {
+            events.calls().progress().unmark(OpenWork.EVENTS);
+        }
+        return limit.end();
     }
 
     /** Returns false if the egress ring has no space. */
@@ -127,7 +123,7 @@ final class EventSender {
             request.isWaiting = false;
         }
         if (!isOpen) {
-            Objects.requireNonNull(requestBySession).remove(request.sessionId);
+            requestBySession.remove(request.sessionId);
         }
         return true;
     }
@@ -163,6 +159,7 @@ final class EventSender {
         if (!request.isDue) {
             request.isDue = true;
             due.add(request);
+            events.calls().progress().mark(OpenWork.EVENTS);
         }
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If other groups have exhausted the pool, a group still starts one answer at a time. That answer takes its buffer only when it runs.
  *
  * <p>Threading: the duty cycle calls {@link #isPending}, {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
- * owner of the {@link ApplyAgent} calls the other methods.
+ * owner of the state calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
     private static final int MOST_ANSWERS = 256;
@@ -158,6 +158,11 @@ final class LateAnswers implements AutoCloseable {
     /** Returns whether an answer is running, or waits for a buffer or for the egress ring. */
     boolean isOpen() {
         return unsent != null || !waiting.isEmpty() || finishedCount.get() < startedCount.get();
+    }
+
+    /** Returns whether all answers are sent, and the last tick has seen that. */
+    boolean isIdle() {
+        return unsentCount.get() == 0 && waiting.isEmpty() && silentTicks() == 0;
     }
 
     /** Returns the buffers to the pool. An answer that is still running calls this again. */

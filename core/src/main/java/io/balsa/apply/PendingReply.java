@@ -1,6 +1,8 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.pool.BufferPool;
@@ -39,7 +41,7 @@ final class PendingReply {
 
     private final EgressRing egress;
     private final MachineCalls calls;
-    private final Splits splits;
+    private final ApplyProgress progress;
     private final BufferPool pool;
     private final long gatewayId;
     private volatile boolean responding;
@@ -52,15 +54,10 @@ final class PendingReply {
     /** End of the replies that need no confirmation of an exception. */
     private int certainEnd;
 
-    PendingReply(
-            final EgressRing egress,
-            final MachineCalls calls,
-            final Splits splits,
-            final BufferPool pool,
-            final long gatewayId) {
+    PendingReply(final EgressRing egress, final MachineCalls calls, final BufferPool pool, final long gatewayId) {
         this.egress = egress;
         this.calls = calls;
-        this.splits = splits;
+        progress = calls.progress();
         this.pool = pool;
         this.gatewayId = gatewayId;
     }
@@ -73,6 +70,15 @@ final class PendingReply {
     /** Returns whether this node sends replies to clients for the entries that it applies. */
     boolean isResponding() {
         return responding;
+    }
+
+    /** Returns whether this node answers a request that has arrived at the gateway with this id. */
+    boolean isRespondingTo(final long requestGatewayId) {
+        return responding && requestGatewayId == gatewayId;
+    }
+
+    EgressRing egress() {
+        return egress;
     }
 
     /**
@@ -90,7 +96,8 @@ final class PendingReply {
         final int length = fits ? replyLength : 0;
         // If only this node has failed, the client must get its reply from the next leader.
         // After the reply to a split, the client expects the new group to exist.
-        if (calls.exceptions().waitsAfterEntry() || splits.isUnderWay()) {
+        if ((progress.has(OpenWork.EXCEPTIONS) && calls.exceptions().waitsAfterEntry())
+                || progress.has(OpenWork.SPLIT)) {
             keep(COMMAND, session, commandSequence, 0, code, length);
         } else {
             send(COMMAND, session, commandSequence, 0, code, length);
@@ -140,6 +147,7 @@ final class PendingReply {
         start = 0;
         end = 0;
         certainEnd = 0;
+        progress.unmark(OpenWork.REPLIES);
     }
 
     private void send(
@@ -167,6 +175,7 @@ final class PendingReply {
         waiting.putLong(end + THIRD_OFFSET, third);
         waiting.putBytes(end + HEADER_LENGTH, calls.response().bytes(), 0, length);
         end += HEADER_LENGTH + length;
+        progress.mark(OpenWork.REPLIES);
     }
 
     private void flushUntil(final int until) {

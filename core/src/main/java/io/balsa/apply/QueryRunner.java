@@ -3,8 +3,11 @@ package io.balsa.apply;
 import io.balsa.apply.WaitingAnswers.Deferral;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.SessionStateMachine;
 import java.nio.ByteOrder;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,7 +18,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the queries of a {@link ReadQueue}.
+ * Executes the queries of a {@link ReadQueue}, and passes its requests for events to an {@link EventSender}.
  *
  * <p>Threading: the apply thread. Any thread may read {@link #count} and {@link #late}.
  */
@@ -23,7 +26,8 @@ final class QueryRunner {
     private final ReadQueue reads;
     private final MachineCalls calls;
     private final PendingReply reply;
-    private final EventSender events;
+    private final ReplicatedState state;
+    private final ApplyProgress progress;
     private final SessionUsers users;
     private final ApplyMemory memory;
     private final AtomicLong count = new AtomicLong();
@@ -31,7 +35,11 @@ final class QueryRunner {
     private boolean isAnswering;
 
     private final BiConsumer<Executor, Consumer<ResponseWriter>> deferral = this::defer;
-    private Runnable wakeCycle = () -> {};
+    private final Runnable wakeCycle;
+
+    /** Null until a client asks for events. */
+    private @Nullable EventSender events;
+
     private @Nullable ReadQueue proven;
     private boolean isProvenFirst;
     private volatile @Nullable LateAnswers late;
@@ -43,36 +51,40 @@ final class QueryRunner {
     private int runningLength;
     private boolean isDeferred;
 
+    /** @param wakeCycle wakes the duty cycle for a late answer */
     QueryRunner(
             final ReadQueue reads,
-            final MachineCalls calls,
+            final ReplicatedState state,
             final PendingReply reply,
-            final EventSender events,
-            final SessionUsers users,
-            final ApplyMemory memory) {
+            final ApplyMemory memory,
+            final Runnable wakeCycle) {
         this.reads = reads;
-        this.calls = calls;
+        this.state = state;
+        progress = state.progress;
+        calls = state.calls;
+        users = state.users();
         this.reply = reply;
-        this.events = events;
-        this.users = users;
         this.memory = memory;
+        this.wakeCycle = wakeCycle;
     }
 
-    /** Sets the action that wakes the duty cycle for a late answer. */
-    void wakeWith(final Runnable action) {
-        wakeCycle = action;
-    }
-
-    void wake() {
-        wakeCycle.run();
-    }
-
-    /** See {@link ReadQueue#trim}. */
+    /** Returns unused memory, and clears the mark if no query is open. Threading: the duty cycle, while the state is not lent. */
     void trim() {
         reads.trim();
         if (proven != null) {
             proven.trim();
         }
+        if (isIdle()) {
+            progress.unmark(OpenWork.QUERIES);
+        }
+    }
+
+    boolean isIdle() {
+        final LateAnswers answers = late;
+        return !isAnswering
+                && reads.isEmpty()
+                && (proven == null || proven.isEmpty())
+                && (answers == null || answers.isIdle());
     }
 
     /** Discards the oldest queries if their channels are closed. Threading: as {@link #trim}. */
@@ -90,14 +102,15 @@ final class QueryRunner {
         }
     }
 
-    /** Discards all queries and answers, and returns their memory. */
+    /** Discards the proven queries and the late answers, and returns their memory. */
     void close() {
-        CloseHelper.closeAll(reads::clear, proven == null ? null : proven::clear, late);
+        CloseHelper.closeAll(proven == null ? null : proven::clear, late);
     }
 
     /** Makes {@link #answer} put its queries into a queue, for the next {@link #run}. */
     void queueAnswersIn(final ReadQueue queue) {
         proven = queue;
+        queue.announceIn(progress);
     }
 
     /** Returns null until the state machine has deferred an answer. */
@@ -106,17 +119,39 @@ final class QueryRunner {
         return late;
     }
 
-    /** Returns whether {@link #run} has a query to answer. */
+    /** Returns whether {@link #run} or {@link #sendEvents} has work. */
     boolean hasWork(final long appliedIndex) {
         final LateAnswers answers = late;
-        return (answers != null && answers.canStartWaiting())
+        return hasDueEvents()
+                || (answers != null && answers.canStartWaiting())
                 || ((answers == null || answers.hasRoom())
                         && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
     }
 
     boolean isReady() {
         final LateAnswers answers = late;
-        return reply.hasRoom() && events.isReady() && (answers == null || answers.hasRoom());
+        return reply.hasRoom() && !isEventBlocked() && (answers == null || answers.hasRoom());
+    }
+
+    boolean hasDueEvents() {
+        return events != null && events.hasWork();
+    }
+
+    /** Returns whether events wait for room in the egress ring. */
+    boolean isEventBlocked() {
+        return events != null && !events.isReady();
+    }
+
+    /** See {@link EventSender#run}. */
+    int sendEvents(final WorkLimit limit) {
+        return events != null && events.hasWork() ? events.run(limit) : 0;
+    }
+
+    /** Called after a snapshot has replaced all sessions and events. */
+    void onRestored() {
+        if (events != null) {
+            events.onRestored();
+        }
     }
 
     /** Returns the number of executed queries, not counting rejected ones. */
@@ -153,7 +188,7 @@ final class QueryRunner {
             answers.startWaiting(reply);
             limit.onDone();
         }
-        return limit.count();
+        return limit.end();
     }
 
     private int run(final ReadQueue queue, final long appliedIndex, final WorkLimit limit) {
@@ -175,13 +210,17 @@ final class QueryRunner {
             queue.remove();
             limit.onDone();
         }
-        return limit.count();
+        return limit.end();
     }
 
     private void askForEvents() {
         final long sessionId = reads.buffer().getLong(reads.offset(), ByteOrder.LITTLE_ENDIAN);
         final long afterNumber = reads.buffer().getLong(reads.offset() + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
         if (users.mayUse(sessionId, users.ofConnection(reads.connectionId()))) {
+            if (events == null) {
+                final int maxLength = state.machine instanceof SessionStateMachine ? memory.maxResponseLength : 0;
+                events = new EventSender(state.sessions, state.events, reply.egress(), maxLength);
+            }
             events.ask(reads.connectionId(), reads.correlationId(), sessionId, afterNumber);
         } else {
             reply.request(reads.connectionId(), reads.correlationId(), ResponseStatus.SESSION_UNKNOWN, 0);
@@ -207,19 +246,20 @@ final class QueryRunner {
      *     waiting for space in the ring
      */
     boolean answer(
-            final long appliedIndex,
             final WorkLimit limit,
             final long connectionId,
             final long correlationId,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        final long appliedIndex = progress.appliedIndex();
         if (proven != null) {
             final boolean isQueued = proven.offer(0, connectionId, correlationId, buffer, offset, length);
             proven.onReady(0, appliedIndex);
             return isQueued;
         }
         if (!isAnswering) {
+            progress.mark(OpenWork.QUERIES);
             isAnswering = true;
             limit.begin();
         }

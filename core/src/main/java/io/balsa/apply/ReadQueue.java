@@ -1,10 +1,12 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.pool.BufferPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -38,7 +40,13 @@ public final class ReadQueue {
     /** A queue gets a ring of this length, or room for one query, even if other groups have exhausted the pool. */
     private static final int GUARANTEED_BYTES = 1024;
 
+    private static final AtomicLongFieldUpdater<ReadQueue> TAIL =
+            AtomicLongFieldUpdater.newUpdater(ReadQueue.class, "tail");
+    private static final AtomicLongFieldUpdater<ReadQueue> HEAD =
+            AtomicLongFieldUpdater.newUpdater(ReadQueue.class, "head");
+
     private final @Nullable BufferPool pool;
+    private @Nullable ApplyProgress progress;
     private volatile UnsafeBuffer ring;
     private @Nullable List<UnsafeBuffer> oldRings;
 
@@ -48,9 +56,9 @@ public final class ReadQueue {
     private final int capacity;
     private final int maxQueryLength;
     /** Position of the next record to write. Positions only increase; their low bits are the offset in the ring. */
-    private final AtomicLong tail = new AtomicLong();
+    private volatile long tail;
     /** Position of the oldest record. */
-    private final AtomicLong head = new AtomicLong();
+    private volatile long head;
 
     /** Position of the oldest record without an outcome. Owned by the producer. */
     private long pendingPosition;
@@ -103,6 +111,18 @@ public final class ReadQueue {
                     "the maximum query length is out of range: maxQueryLength=" + maxQueryLength);
         }
         return BitUtil.findNextPositivePowerOfTwo(2 * ReadRecord.alignedLength(maxQueryLength));
+    }
+
+    /** Makes each offer set the mark for queries. */
+    void announceIn(final ApplyProgress ofConsumer) {
+        progress = ofConsumer;
+        if (!isEmpty()) {
+            ofConsumer.mark(OpenWork.QUERIES);
+        }
+    }
+
+    boolean isEmpty() {
+        return head == tail;
     }
 
     /**
@@ -160,9 +180,12 @@ public final class ReadQueue {
             final int offset,
             final int length) {
         checkOffer(readId, length);
+        if (progress != null) {
+            progress.mark(OpenWork.QUERIES);
+        }
         final int recordLength = ReadRecord.alignedLength(length);
-        long position = tail.getPlain();
-        while (position + paddingBefore(position, recordLength) + recordLength - head.getAcquire() > ring.capacity()) {
+        long position = tail;
+        while (position + paddingBefore(position, recordLength) + recordLength - head > ring.capacity()) {
             if (!tryGrow(recordLength)) {
                 return false;
             }
@@ -181,7 +204,7 @@ public final class ReadQueue {
         ring.putInt(record + ReadRecord.KIND_OFFSET, kind);
         ring.putBytes(record + ReadRecord.HEADER_LENGTH, buffer, offset, length);
         lastReadId = readId;
-        tail.setRelease(position + recordLength);
+        TAIL.lazySet(this, position + recordLength);
         return true;
     }
 
@@ -223,7 +246,7 @@ public final class ReadQueue {
      *     already have applied
      */
     public void refuseBeyond(final long index) {
-        long position = head.getAcquire();
+        long position = head;
         while (position != pendingPosition) {
             position += paddingAt(ring, position);
             final int record = place(position);
@@ -241,8 +264,8 @@ public final class ReadQueue {
      * @return false if there is no such query; a later query never overtakes an earlier one
      */
     public boolean next(final long appliedIndex) {
-        final long end = tail.getAcquire();
-        long position = head.getPlain();
+        final long end = tail;
+        long position = head;
         if (position == end) {
             return false;
         }
@@ -304,7 +327,7 @@ public final class ReadQueue {
      * padding mark to find the query and write its outcome.
      */
     public void remove() {
-        head.setRelease(currentPosition + ReadRecord.alignedLength(length()));
+        HEAD.lazySet(this, currentPosition + ReadRecord.alignedLength(length()));
     }
 
     private void checkOffer(final long readId, final int length) {
@@ -322,7 +345,7 @@ public final class ReadQueue {
      * cost little.
      */
     private void settle(final long readId, final long outcome) {
-        final long end = tail.getPlain();
+        final long end = tail;
         while (pendingPosition != end) {
             final long padding = paddingAt(ring, pendingPosition);
             final int record = place(pendingPosition + padding);
@@ -344,33 +367,33 @@ public final class ReadQueue {
             pool.release(oldRings.remove(oldRings.size() - 1));
         }
         currentRing = BufferPool.NONE;
-        if (head.getPlain() == tail.getPlain()) {
+        if (head == tail) {
             pool.release(ring);
             ring = BufferPool.NONE;
-            head.setPlain(0);
-            tail.setPlain(0);
+            HEAD.lazySet(this, 0);
+            TAIL.lazySet(this, 0);
             pendingPosition = 0;
         }
     }
 
     /** Discards all queries. Threading: as {@link #trim}. */
     public void clear() {
-        pendingPosition = tail.getPlain();
-        head.setPlain(pendingPosition);
+        pendingPosition = tail;
+        HEAD.lazySet(this, pendingPosition);
         trim();
     }
 
     private boolean tryGrow(final int recordLength) {
         final UnsafeBuffer old = ring;
         final int length = Math.max(recordLength, 2 * old.capacity());
-        final boolean isGuaranteed = length <= GUARANTEED_BYTES || head.getAcquire() == tail.getPlain();
+        final boolean isGuaranteed = length <= GUARANTEED_BYTES || head == tail;
         if (pool == null || old.capacity() >= capacity || (!isGuaranteed && pool.isExhausted())) {
             return false;
         }
         final UnsafeBuffer larger = pool.take(length);
         if (old.capacity() > 0) {
             // The records lie in two laps of the old ring at most.
-            final long lap = head.getAcquire() & -old.capacity();
+            final long lap = head & -old.capacity();
             larger.putBytes(placeIn(larger, lap), old, 0, old.capacity());
             larger.putBytes(placeIn(larger, lap + old.capacity()), old, 0, old.capacity());
             oldRings = Objects.requireNonNullElseGet(oldRings, ArrayList::new);

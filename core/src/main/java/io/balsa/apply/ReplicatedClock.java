@@ -1,10 +1,11 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.apply.timer.PagedArray;
 import io.balsa.apply.timer.TimerQueue;
 import io.balsa.apply.timer.TimerSet;
-import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.StateMachine;
@@ -25,13 +26,14 @@ final class ReplicatedClock implements Timers {
     /** Memory that is counted for a timer. This is about twice its usual size. */
     private static final int BYTES_PER_TIMER = 64;
 
+    /** Shared by all replicas that have not used their clock. It never changes. */
+    private static final TimerSet NO_TIMERS = new TimerSet();
+
     private final @Nullable TimedStateMachine machine;
     private final MachineCalls calls;
-    private final TimerSet timers = new TimerSet();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TimeEntryDecoder entry = new TimeEntryDecoder();
+    private final ApplyProgress progress;
     private final long maxTimers;
-    private long timeMs;
+    private TimerSet timers = NO_TIMERS;
     private long expiryTerm;
     private boolean hasWarned;
 
@@ -47,6 +49,7 @@ final class ReplicatedClock implements Timers {
         this.maxTimers = maxTimers;
         machine = stateMachine instanceof TimedStateMachine timed ? timed : null;
         this.calls = calls;
+        progress = calls.progress();
         if (machine != null) {
             machine.useTimers(this);
         }
@@ -58,14 +61,13 @@ final class ReplicatedClock implements Timers {
      *
      * @return true if the entry is complete; otherwise this method must be called again with the same entry
      */
-    boolean onEntry(final LogCursor cursor) {
+    boolean onEntry(final LogCursor cursor, final ApplyScratch scratch) {
         PayloadLength.check(cursor, TimeEntryDecoder.BLOCK_LENGTH);
         final TimedStateMachine timed = timed();
-        timeMs = Math.max(
-                timeMs,
-                entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
-                        .timeMs());
-        final TimerQueue.Step step = timers.advance(timeMs);
+        final TimeEntryDecoder entry =
+                scratch.timeEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), scratch.header);
+        progress.timeMs(Math.max(timeMs(), entry.timeMs()));
+        final TimerQueue.Step step = ownTimers().advance(timeMs());
         if (step != TimerQueue.Step.EXPIRED) {
             return step == TimerQueue.Step.DONE;
         }
@@ -104,20 +106,22 @@ final class ReplicatedClock implements Timers {
                 moved.put(timerId, expiryMs);
             }
         }
-        final ClockImage image = timeMs == 0 && moved.size() == 0 ? null : new ClockImage(timeMs, moved);
+        final ClockImage image = timeMs() == 0 && moved.size() == 0 ? null : new ClockImage(timeMs(), moved);
         moved.clear();
         return image;
     }
 
     /** Removes the timers, and frees their memory. */
     void close() {
-        timers.clear();
+        if (timers != NO_TIMERS) {
+            timers.clear();
+        }
     }
 
     /** Returns a copy for a snapshot, or null if the clock was never set and there are no timers. */
     @Nullable
     ClockImage image() {
-        return timeMs == 0 && timers.size() == 0 ? null : new ClockImage(timeMs, timers);
+        return timeMs() == 0 && timers.size() == 0 ? null : new ClockImage(timeMs(), timers);
     }
 
     /**
@@ -129,8 +133,10 @@ final class ReplicatedClock implements Timers {
         if (newTimeMs != 0) {
             timed();
         }
-        timeMs = newTimeMs;
-        timers.load(newTimeMs, newTimers, count);
+        progress.timeMs(newTimeMs);
+        if (newTimeMs != 0 || count > 0 || timers != NO_TIMERS) {
+            ownTimers().load(newTimeMs, newTimers, count);
+        }
     }
 
     /** Returns a lower bound for the time at which the next timer expires, see {@link TimerQueue#nextExpiry}. */
@@ -140,12 +146,12 @@ final class ReplicatedClock implements Timers {
 
     /** Returns a hash of time and timers, 0 if the clock was never set. */
     long stateHash() {
-        return timeMs + timers.hash();
+        return timeMs() + timers.hash();
     }
 
     @Override
     public long timeMs() {
-        return timeMs;
+        return progress.timeMs();
     }
 
     @Override
@@ -155,7 +161,7 @@ final class ReplicatedClock implements Timers {
             throw new IllegalArgumentException(
                     "the expiry time of a timer is invalid: timerId=" + timerId + ", timeMs=" + expiryMs);
         }
-        timers.put(timerId, Math.max(expiryMs, timeMs + 1));
+        ownTimers().put(timerId, Math.max(expiryMs, timeMs() + 1));
         calls.onTimerChanged(timerId, expiryMs);
     }
 
@@ -179,6 +185,14 @@ final class ReplicatedClock implements Timers {
     @Override
     public int count() {
         return timers.size();
+    }
+
+    private TimerSet ownTimers() {
+        if (timers == NO_TIMERS) {
+            timers = new TimerSet();
+            progress.mark(OpenWork.TIMERS);
+        }
+        return timers;
     }
 
     private TimedStateMachine timed() {

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMemory;
 import java.util.Arrays;
@@ -49,7 +50,11 @@ final class ReplyStore {
     private static final int FIRST_DATA_LENGTH = BLOCK_LENGTH - FIRST_DATA_OFFSET;
     private static final int FURTHER_DATA_LENGTH = BLOCK_LENGTH - FURTHER_DATA_OFFSET;
 
-    private UnsafeBuffer[] chunks = new UnsafeBuffer[0];
+    private static final UnsafeBuffer[] NO_CHUNKS = {};
+
+    private UnsafeBuffer[] chunks = NO_CHUNKS;
+    /** The same as {@code chunks[0]}. A small store saves the cache miss for the array. */
+    private UnsafeBuffer firstChunk = BufferPool.NONE;
     /** First block in the chain of free blocks. */
     private int freeBlock = NONE;
     /** Lowest block that was never used. All blocks from here on are unused memory. */
@@ -164,7 +169,8 @@ final class ReplyStore {
             return reused;
         }
         if (chunks.length == 0) {
-            chunks = new UnsafeBuffer[] {new UnsafeBuffer(new byte[4 * BLOCK_LENGTH])};
+            firstChunk = new UnsafeBuffer(new byte[4 * BLOCK_LENGTH]);
+            chunks = new UnsafeBuffer[] {firstChunk};
         } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
         } else if (positionOf(freshBlock) == chunks[0].capacity()) {
@@ -181,6 +187,7 @@ final class ReplyStore {
         final UnsafeBuffer[] more = Arrays.copyOf(chunks, chunks.length + 1);
         more[chunks.length] = new UnsafeBuffer(StateMemory.collected(CHUNK_LENGTH, BLOCK_LENGTH));
         chunks = more;
+        firstChunk = more[0];
     }
 
     private int next(final int block) {
@@ -188,7 +195,7 @@ final class ReplyStore {
     }
 
     private UnsafeBuffer chunkOf(final int block) {
-        return chunks[block >> CHUNK_SHIFT];
+        return block < BLOCKS_PER_CHUNK ? firstChunk : chunks[block >> CHUNK_SHIFT];
     }
 
     private static int positionOf(final int block) {

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.log.LogCursor;
@@ -18,15 +19,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A restarted node has the rights of its snapshot, and does not know how much of its log it had applied. So it trusts these rights only
  * if the log cannot have changed them. For this to be enough, a change of rights is applied only when it is on this node's disk.
  *
- * <p>Threading: the thread that runs the {@link ApplyAgent}.
+ * <p>Threading: the owner of the state.
  */
 public final class RightsGuard {
     private static final int HEAD_LENGTH = CommandFrame.ENTRY_HEAD_LENGTH;
 
+    /** All replicas without a guard share this object. It never changes. */
+    private static final RightsGuard NONE = new RightsGuard(null, new SessionTable(0), new ApplyProgress());
+
     private final @Nullable StateGuard machine;
     private final SessionTable sessions;
-    private final CommandVersion version;
-    private final LongSupplier appliedIndex;
+    private final ApplyProgress progress;
     private LongSupplier durableIndex = () -> Long.MAX_VALUE;
     private BooleanSupplier hasWholeLog = () -> true;
     /** Until this index is applied, the rights may be older than those that this node has enforced. */
@@ -36,15 +39,15 @@ public final class RightsGuard {
 
     private @Nullable UnsafeBuffer concealed;
 
-    RightsGuard(
-            final @Nullable StateGuard machine,
-            final SessionTable sessions,
-            final CommandVersion version,
-            final LongSupplier appliedIndex) {
+    private RightsGuard(final @Nullable StateGuard machine, final SessionTable sessions, final ApplyProgress progress) {
         this.machine = machine;
         this.sessions = sessions;
-        this.version = version;
-        this.appliedIndex = appliedIndex;
+        this.progress = progress;
+    }
+
+    static RightsGuard of(
+            final @Nullable StateGuard machine, final SessionTable sessions, final ApplyProgress progress) {
+        return machine == null ? NONE : new RightsGuard(machine, sessions, progress);
     }
 
     /**
@@ -55,11 +58,14 @@ public final class RightsGuard {
      */
     public void start(
             final LogCursor log, final long lastIndex, final LongSupplier durable, final BooleanSupplier isWhole) {
+        if (machine == null) {
+            return;
+        }
         durableIndex = durable;
         hasWholeLog = isWhole;
         wasWhole = isWhole.getAsBoolean();
         // With rights in force, any entry may have ended a login, because entries move the clock.
-        if (machine != null && (machine.isGuarding() || hasChangeOfRights(log, lastIndex))) {
+        if (machine.isGuarding() || hasChangeOfRights(log, lastIndex)) {
             doubtedUntilIndex = lastIndex;
         }
     }
@@ -72,11 +78,14 @@ public final class RightsGuard {
     /** Returns whether the node may answer from its state without asking the leader. */
     public boolean areRightsTrusted() {
         final long neededIndex = wasWhole ? doubtedUntilIndex : durableIndex.getAsLong();
-        return machine == null || (appliedIndex.getAsLong() >= neededIndex && hasWholeLog.getAsBoolean());
+        return machine == null || (progress.appliedIndex() >= neededIndex && hasWholeLog.getAsBoolean());
     }
 
     /** Called with each new commit index. A node that has got its lost entries back must still apply them. */
     void onCommit(final long index) {
+        if (machine == null) {
+            return;
+        }
         if (!wasWhole) {
             doubtedUntilIndex = Math.max(doubtedUntilIndex, index);
         }
@@ -90,7 +99,7 @@ public final class RightsGuard {
             return null;
         }
         final String user = Objects.requireNonNullElse(sessions.ownerOf(sessionId), "");
-        return machine.screen(user, version.inForce(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+        return machine.screen(user, progress.commandVersion(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
     }
 
     /**
@@ -99,7 +108,7 @@ public final class RightsGuard {
      */
     public @Nullable DirectBuffer conceal(final DirectBuffer buffer, final int offset, final int length) {
         if (machine == null
-                || version.inForce() < machine.concealsSince()
+                || progress.commandVersion() < machine.concealsSince()
                 || !machine.hasSecrets(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH)) {
             return null;
         }
@@ -113,11 +122,11 @@ public final class RightsGuard {
 
     void onVersion(final int previous) {
         if (machine != null) {
-            machine.onVersion(previous, version.inForce());
+            machine.onVersion(previous, progress.commandVersion());
         }
     }
 
-    /** Returns whether the applied entries are known to contain no copy of a command. */
+    /** Returns whether the applied entries are known to contain no copy of a command that {@link #screen} has refused. */
     public boolean isNew(final long sessionId, final long sequence) {
         return sessions.isNew(sessionId, sequence);
     }
@@ -129,11 +138,11 @@ public final class RightsGuard {
 
     /** Returns whether the entry at the cursor must wait for this node's disk. */
     boolean mustWait(final LogCursor entry) {
-        return entry.index() > durableIndex.getAsLong() && changesRights(entry);
+        return machine != null && entry.index() > durableIndex.getAsLong() && changesRights(entry);
     }
 
     private boolean hasChangeOfRights(final LogCursor log, final long lastIndex) {
-        log.seek(appliedIndex.getAsLong() + 1);
+        log.seek(progress.appliedIndex() + 1);
         while (log.next(lastIndex)) {
             if (changesRights(log)) {
                 return true;

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session {
     private static final int LEAST_SLOTS = 4;
+    private static final int[] NO_REPLIES = {};
 
     /**
      * Neighbours of this session in the session table's list, which is ordered by last use. {@link SessionTable}
@@ -40,7 +41,7 @@ final class Session {
      * Ids of the replies. The low bits of a sequence number are its index in this array. The array grows until it has an
      * element for each sequence number after the acknowledged one, up to the newest.
      */
-    private int[] replies = new int[0];
+    private int[] replies = NO_REPLIES;
 
     private int mask;
 

@@ -16,18 +16,11 @@ final class SessionEntries {
     private final SessionTable sessions;
     private final SessionUsers users;
     private final PendingReply reply;
-    private final long gatewayId;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final SessionOpenEntryDecoder openEntry = new SessionOpenEntryDecoder();
-    private final SessionCloseEntryDecoder closeEntry = new SessionCloseEntryDecoder();
 
-    /** @param gatewayId id of this node's gateway, which identifies the requests that came to this node */
-    SessionEntries(
-            final SessionTable sessions, final SessionUsers users, final PendingReply reply, final long gatewayId) {
+    SessionEntries(final SessionTable sessions, final SessionUsers users, final PendingReply reply) {
         this.sessions = sessions;
         this.users = users;
         this.reply = reply;
-        this.gatewayId = gatewayId;
     }
 
     /** Applies the entry that starts a term. If it is the first entry of the log, it may set the maximum length of responses. */
@@ -37,7 +30,9 @@ final class SessionEntries {
         }
     }
 
-    void open(final LogCursor cursor) {
+    void open(final LogCursor cursor, final ApplyScratch scratch) {
+        final MessageHeaderDecoder header = scratch.header;
+        final SessionOpenEntryDecoder openEntry = scratch.openEntry;
         PayloadLength.check(cursor, SessionOpenPayload.MIN_LENGTH - MessageHeaderDecoder.ENCODED_LENGTH);
         openEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header);
         final long sessionId = cursor.index();
@@ -47,16 +42,17 @@ final class SessionEntries {
             sessions.own(sessionId, SessionOpenPayload.owner(header, cursor.payloadLength()));
         }
         sessions.limitResponses(SessionOpenPayload.maxResponseBytes(header, openEntry));
-        if (reply.isResponding() && openEntry.gatewayId() == gatewayId) {
+        if (reply.isRespondingTo(openEntry.gatewayId())) {
             reply.sessionOpened(openEntry.connectionId(), openEntry.correlationId(), sessionId, window);
         }
     }
 
-    void close(final LogCursor cursor) {
+    void close(final LogCursor cursor, final ApplyScratch scratch) {
+        final SessionCloseEntryDecoder closeEntry = scratch.closeEntry;
         PayloadLength.check(cursor, SessionCloseEntryDecoder.BLOCK_LENGTH);
-        closeEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header);
+        closeEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), scratch.header);
         final boolean known = sessions.close(closeEntry.sessionId());
-        if (reply.isResponding() && closeEntry.gatewayId() == gatewayId) {
+        if (reply.isRespondingTo(closeEntry.gatewayId())) {
             final ResponseStatus status = known ? ResponseStatus.OK : ResponseStatus.SESSION_UNKNOWN;
             reply.request(closeEntry.connectionId(), closeEntry.correlationId(), status, 0);
         }

@@ -19,8 +19,10 @@ final class SessionEvents implements Events {
 
     private final SessionTable sessions;
     private final MachineCalls calls;
-    private final ReplyStore store = new ReplyStore(0);
-    private final Long2ObjectHashMap<EventQueue> queueBySession = new Long2ObjectHashMap<>();
+    // Both are null until the first event.
+    private @Nullable ReplyStore store;
+    private @Nullable Long2ObjectHashMap<EventQueue> queueBySession;
+
     private LongConsumer listener = sessionId -> {};
     private boolean isActive;
 
@@ -50,7 +52,7 @@ final class SessionEvents implements Events {
         if (!isActive || !sessions.isOpen(sessionId)) {
             return NO_SESSION;
         }
-        EventQueue queue = queueBySession.get(sessionId);
+        EventQueue queue = queue(sessionId);
         if (queue == null) {
             queue = addQueue(sessionId, 1);
         }
@@ -62,7 +64,7 @@ final class SessionEvents implements Events {
 
     /** Called when a session has ended. Deletes its events. */
     void end(final long sessionId) {
-        final EventQueue queue = queueBySession.remove(sessionId);
+        final EventQueue queue = queueBySession == null ? null : queueBySession.remove(sessionId);
         if (queue != null) {
             queue.clear();
         }
@@ -71,12 +73,18 @@ final class SessionEvents implements Events {
 
     /** Deletes all events, because a snapshot replaces the state. */
     void clear() {
-        queueBySession.forEachLong((sessionId, queue) -> queue.clear());
-        queueBySession.clear();
+        if (queueBySession != null) {
+            queueBySession.forEachLong((sessionId, queue) -> queue.clear());
+            queueBySession.clear();
+        }
     }
 
     /** Adds the queue of a session. If the queue comes from a snapshot, the caller adds its events next. */
     EventQueue addQueue(final long sessionId, final long firstNumber) {
+        if (store == null || queueBySession == null) {
+            store = new ReplyStore(0);
+            queueBySession = new Long2ObjectHashMap<>();
+        }
         final EventQueue queue = new EventQueue(store, firstNumber);
         queueBySession.put(sessionId, queue);
         return queue;
@@ -85,18 +93,18 @@ final class SessionEvents implements Events {
     /** Returns the events of a session, or null if it never had any. */
     @Nullable
     EventQueue queue(final long sessionId) {
-        return queueBySession.get(sessionId);
+        return queueBySession == null ? null : queueBySession.get(sessionId);
     }
 
     /** Returns the number of sessions that have had events. */
     int queueCount() {
-        return queueBySession.size();
+        return queueBySession == null ? 0 : queueBySession.size();
     }
 
     /** Calls the visitor for each session that has had events, in the order in which the sessions were last used. */
     void forEach(final QueueVisitor visitor) {
         sessions.forEach((session, replies) -> {
-            final EventQueue queue = queueBySession.get(session.id());
+            final EventQueue queue = queue(session.id());
             if (queue != null) {
                 visitor.onQueue(session.id(), queue);
             }
@@ -105,12 +113,12 @@ final class SessionEvents implements Events {
 
     /** Returns the memory that the events use, in bytes. */
     long usedBytes() {
-        return store.usedBytes();
+        return store == null ? 0 : store.usedBytes();
     }
 
     /** Returns a hash of all events, 0 if there never were any. */
     long stateHash() {
-        if (queueBySession.isEmpty()) {
+        if (queueCount() == 0) {
             return 0;
         }
         final long[] hash = {StateHash.SEED};

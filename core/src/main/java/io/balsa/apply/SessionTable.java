@@ -4,7 +4,6 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionSummary;
 import io.balsa.statemachine.StateHash;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,9 +59,10 @@ public final class SessionTable {
 
     private final ReplyStore replies;
     private final boolean reservesWindows;
-    private final Long2ObjectHashMap<Session> sessionById = new Long2ObjectHashMap<>();
-    /** Objects of closed sessions, for reuse. */
-    private final ArrayDeque<Session> spare = new ArrayDeque<>(0);
+    /** Null while the table has had at most one session at a time, as most groups of a host do. */
+    private @Nullable Long2ObjectHashMap<Session> sessionById;
+    /** Objects of closed sessions, for reuse. They are linked through {@code newer}, up to {@link #ends}. */
+    private Session spare;
     /**
      * Sentinel of the circular list of sessions, which is ordered by last use. The list wraps around here: {@code ends.newer} is the
      * least recently used session, and {@code ends.older} is the most recently used session.
@@ -70,13 +70,17 @@ public final class SessionTable {
     private final Session ends = new Session();
 
     private Listener listener = NO_LISTENER;
+    private int sessionCount;
     private int maxSessions = 1;
     private long maxReplyBytes;
     private int maxResponseBytes;
     private long evictedCount;
 
-    /** The session of the command that the last {@link #admit} accepted, or null if the command was rejected. */
+    /** The session of the last command, while it is the most recently used one. Its next command then needs no search. */
     private @Nullable Session current;
+
+    /** Whether the last {@link #admit} has accepted its command. */
+    private boolean isAdmitted;
 
     private long currentSequence;
 
@@ -89,6 +93,8 @@ public final class SessionTable {
     public SessionTable(final long initialReplyBytes) {
         replies = new ReplyStore(initialReplyBytes);
         reservesWindows = initialReplyBytes > 0;
+        sessionById = reservesWindows ? new Long2ObjectHashMap<>() : null;
+        spare = ends;
     }
 
     /** Sets the only listener. */
@@ -140,7 +146,7 @@ public final class SessionTable {
      * @return false if the session does not exist
      */
     public boolean close(final long sessionId) {
-        final Session session = sessionById.get(sessionId);
+        final Session session = find(sessionId);
         if (session == null) {
             return false;
         }
@@ -157,12 +163,15 @@ public final class SessionTable {
      * @param ackedSequence the client has received the replies of all commands up to this sequence number
      */
     public Admission admit(final long sessionId, final long sequence, final long ackedSequence) {
-        current = null;
-        final Session session = sessionById.get(sessionId);
+        isAdmitted = false;
+        final Session session = find(sessionId);
         if (session == null) {
             return Admission.SESSION_UNKNOWN;
         }
-        touch(session);
+        if (session != current) {
+            touch(session);
+            current = session;
+        }
         session.acknowledge(ackedSequence, replies);
         if (session.isForgotten(sequence)) {
             return Admission.REPLY_EVICTED;
@@ -170,7 +179,7 @@ public final class SessionTable {
         if (session.isBeyondWindow(sequence)) {
             return Admission.WINDOW_EXCEEDED;
         }
-        current = session;
+        isAdmitted = true;
         currentSequence = sequence;
         return session.reply(sequence) == ReplyStore.NONE ? Admission.APPLY : Admission.DUPLICATE;
     }
@@ -182,7 +191,7 @@ public final class SessionTable {
      * @param length length of the reply in bytes, at least 0
      */
     public void complete(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
-        final Session session = current;
+        final Session session = isAdmitted ? current : null;
         if (session == null || session.reply(currentSequence) != ReplyStore.NONE) {
             throw new IllegalStateException(
                     "the command was not admitted, or already has a reply: last admitted sequence=" + currentSequence);
@@ -215,18 +224,18 @@ public final class SessionTable {
 
     /** Returns whether a session is open. */
     boolean isOpen(final long sessionId) {
-        return sessionById.containsKey(sessionId);
+        return find(sessionId) != null;
     }
 
     /** Returns whether a session is open, and has applied no command with this or a later sequence number. */
     boolean isNew(final long sessionId, final long sequence) {
-        final Session session = sessionById.get(sessionId);
+        final Session session = find(sessionId);
         return session != null && sequence > session.lastSequence();
     }
 
     /** Sets the owner of a session, if it is open. */
     void own(final long sessionId, final @Nullable String owner) {
-        final Session session = sessionById.get(sessionId);
+        final Session session = find(sessionId);
         if (session != null) {
             session.owner(owner);
         }
@@ -235,13 +244,13 @@ public final class SessionTable {
     /** Returns the owner of a session, or null if it has none or is not open. */
     @Nullable
     String ownerOf(final long sessionId) {
-        final Session session = sessionById.get(sessionId);
+        final Session session = find(sessionId);
         return session == null ? null : session.owner();
     }
 
     /** Returns the number of open sessions. */
     public int sessionCount() {
-        return sessionById.size();
+        return sessionCount;
     }
 
     /** Returns the number of sessions evicted since the start. */
@@ -318,8 +327,18 @@ public final class SessionTable {
         ends.older.keep(sequence, replies.store(status.code(), buffer, 0, length));
     }
 
+    private @Nullable Session find(final long sessionId) {
+        if (current != null && current.id() == sessionId) {
+            return current;
+        }
+        if (sessionById != null) {
+            return sessionById.get(sessionId);
+        }
+        return sessionCount > 0 && ends.older.id() == sessionId ? ends.older : null;
+    }
+
     private int duplicate() {
-        final Session session = current;
+        final Session session = isAdmitted ? current : null;
         final int reply = session == null ? ReplyStore.NONE : session.reply(currentSequence);
         if (reply == ReplyStore.NONE) {
             throw new IllegalStateException("no reply is stored: last admitted sequence=" + currentSequence);
@@ -328,20 +347,28 @@ public final class SessionTable {
     }
 
     private Session newSession(final long sessionId, final int window) {
-        if (sessionById.containsKey(sessionId)) {
+        if (isOpen(sessionId)) {
             throw new IllegalStateException("session opened twice: sessionId=" + sessionId);
         }
-        final Session reused = spare.pollLast();
-        final Session session = reused == null ? new Session() : reused;
+        final Session session = spare == ends ? new Session() : spare;
+        spare = spare == ends ? ends : spare.newer;
         session.open(sessionId, window);
         session.reserve(reservesWindows ? window : 0);
-        sessionById.put(sessionId, session);
+        if (sessionById == null && sessionCount > 0) {
+            sessionById = new Long2ObjectHashMap<>();
+            sessionById.put(ends.older.id(), ends.older);
+        }
+        if (sessionById != null) {
+            sessionById.put(sessionId, session);
+        }
+        sessionCount++;
+        current = null;
         linkNewest(session);
         return session;
     }
 
     private void evictOldestBeyondLimits() {
-        while (sessionById.size() > 1 && (sessionById.size() > maxSessions || replies.usedBytes() > maxReplyBytes)) {
+        while (sessionCount > 1 && (sessionCount > maxSessions || replies.usedBytes() > maxReplyBytes)) {
             evictedCount++;
             final long sessionId = ends.newer.id();
             remove(ends.newer);
@@ -351,9 +378,13 @@ public final class SessionTable {
 
     private void remove(final Session session) {
         session.clear(replies);
-        sessionById.remove(session.id());
+        if (sessionById != null) {
+            sessionById.remove(session.id());
+        }
+        sessionCount--;
         unlink(session);
-        spare.addLast(session);
+        session.newer = spare;
+        spare = session;
         if (current == session) {
             current = null;
         }

@@ -13,7 +13,7 @@ import java.util.function.LongFunction;
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *
- * <p>Threading: the thread that runs the {@link ApplyAgent}, between calls of {@link ApplyAgent#doWork}.
+ * <p>Threading: the owner of the state.
  */
 public final class SessionUsers {
     private final int since;

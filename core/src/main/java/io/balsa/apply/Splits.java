@@ -1,6 +1,7 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateSnapshot;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After a command has split the group, the handed state exists only in memory. Until a majority has stored it, the replica applies
  * nothing, answers nothing, writes no batch, and neither takes nor installs a snapshot. So after a crash, it applies the command again.
  *
- * <p>Threading: the thread that owns the {@link ApplyAgent}.
+ * <p>Threading: the owner of the state.
  */
 public final class Splits {
     private static final int NO_GROUP = -1;
@@ -63,6 +64,7 @@ public final class Splits {
                 clock.handOver(timerIds),
                 SessionImage.of(noSessions, new SessionEvents(noSessions, calls), List.of()),
                 part);
+        calls.progress().mark(OpenWork.SPLIT);
     }
 
     /** Returns whether the last applied command has split the group, and the replica has not continued yet. */
@@ -81,6 +83,7 @@ public final class Splits {
         discard();
         pending = null;
         durable = null;
+        calls.progress().unmark(OpenWork.SPLIT);
         add(child);
         return child;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the agent need not check after each
  * entry whether a hash is due.
  *
- * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after {@link #reserve}.
+ * <p>Threading: the owner of the state. Allocates nothing after {@link #reserve}.
  */
 public final class StateHashes {
     /** Result if there is no hash. */
@@ -36,7 +36,11 @@ public final class StateHashes {
     private final StateMachine stateMachine;
     private final MachineCalls calls;
     private final int commandVersion;
-    private final HashPace pace = new HashPace();
+    private NanoClock clock = () -> 0;
+    private long maxNs;
+    /** Null until the first hash or snapshot. */
+    private @Nullable HashPace pace;
+
     private long[] indexes = EMPTY;
     private long[] hashes = EMPTY;
     private long interval;
@@ -55,11 +59,15 @@ public final class StateHashes {
      * Sets the interval. Called before the agent applies its first entry; without this call, no hashes are taken.
      *
      * @param entries number of entries between two hashes, 0 for none
-     * @param maxNs how long one call of {@link StateMachine#stateHash} may take; with 0, that method is never called
+     * @param newMaxNs how long one call of {@link StateMachine#stateHash} may take; with 0, that method is never called
      */
-    public void takeEvery(final long entries, final NanoClock clock, final long maxNs) {
+    public void takeEvery(final long entries, final NanoClock newClock, final long newMaxNs) {
         interval = entries;
-        pace.limitTime(clock, maxNs);
+        clock = newClock;
+        maxNs = newMaxNs;
+        if (pace != null) {
+            pace.limitTime(clock, maxNs);
+        }
     }
 
     /** Sets an action that runs one duty cycle before the first call of {@link StateMachine#stateHash}, whose duration is unknown. */
@@ -107,7 +115,7 @@ public final class StateHashes {
         if (indexes.length == 0) {
             indexes = new long[KEPT];
             hashes = new long[KEPT];
-            pace.reserve();
+            pace().reserve();
         }
     }
 
@@ -116,9 +124,9 @@ public final class StateHashes {
         return nextIndex;
     }
 
-    /** Records the size of the state, in bytes, when a snapshot is being loaded. Threading: as {@link ApplyAgent#restore}. */
+    /** Records the size of the state, in bytes, when a snapshot is being loaded. */
     void onLoading(final long lengthBytes) {
-        pace.onLoaded(lengthBytes);
+        pace().onLoaded(lengthBytes);
     }
 
     /** Forgets all hashes, because the state was replaced by the state at the given index. */
@@ -165,7 +173,7 @@ public final class StateHashes {
             isPostponed = true;
             return NONE;
         }
-        if (!pace.tryBegin(number)) {
+        if (!pace().tryBegin(number)) {
             return NONE;
         }
         try {
@@ -173,8 +181,16 @@ public final class StateHashes {
             final long shortened = StateHash.mix(StateHash.SEED, hash) >>> (Long.SIZE - MARK_SHIFT);
             return hash == NONE ? NONE : (MARK << MARK_SHIFT) | shortened;
         } finally {
-            pace.end();
+            pace().end();
         }
+    }
+
+    private HashPace pace() {
+        if (pace == null) {
+            pace = new HashPace();
+            pace.limitTime(clock, maxNs);
+        }
+        return pace;
     }
 
     private void planAfter(final long index) {

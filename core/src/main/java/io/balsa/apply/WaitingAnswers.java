@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * The {@linkplain LateAnswers late answers} that have no buffer yet. The connections take turns, so no client waits for the whole queue of
  * another. An answer also runs if its client has left, because only that releases its view of the state.
  *
- * <p>Threading: the owner of the {@link ApplyAgent}.
+ * <p>Threading: the owner of the state.
  */
 final class WaitingAnswers {
     private static final int MOST_ANSWERS = 16_384;

@@ -46,6 +46,13 @@ final class WorkLimit {
 
     /** Starts a batch. */
     void begin() {
+        end();
+        startNs = clock.nanoTime();
+    }
+
+    /** Ends a batch, and returns its number of entries or queries. */
+    int end() {
+        final int done = count;
         if (count > 0 && !isSlow()) {
             final boolean wasSlow = usedNs >= maxNs && count <= FEW;
             slowNs = wasSlow
@@ -54,7 +61,7 @@ final class WorkLimit {
         }
         usedNs = 0;
         count = 0;
-        startNs = clock.nanoTime();
+        return done;
     }
 
     /** Returns whether one more entry or query is allowed now. The first one of a batch is always allowed. */
@@ -80,10 +87,5 @@ final class WorkLimit {
     /** Counts an entry or a query. */
     void onDone() {
         count++;
-    }
-
-    /** Returns the number of entries or queries since {@link #begin}. */
-    int count() {
-        return count;
     }
 }

@@ -16,6 +16,10 @@
  *                                  StateMachine
  * }</pre>
  *
+ * <p>{@code ApplyAgent} stays on the duty cycle. The {@link io.balsa.apply.ReplicatedState} has one <em>owner</em> at a time: the cycle, an
+ * apply thread, or the snapshot thread. The owner runs turns with the {@code Applier}, and takes or loads snapshots with
+ * {@link io.balsa.apply.StateSnapshots}. {@link io.balsa.apply.progress.ApplyProgress} records the owner, and the parts that have work.
+ *
  * <h2>Exactly once (Raft dissertation, section 6.3)</h2>
  *
  * <p>With Raft alone, a command may be applied more than once. A client that has received no response does not know
@@ -136,7 +140,7 @@
  * <h2>Snapshots (Raft paper, section 7)</h2>
  *
  * <pre>
- *   apply thread      ApplyAgent.beginSnapshot: sessions copied, StateMachine.beginSnapshot      awaitRestore: applies nothing
+ *   apply thread      beginSnapshot: sessions copied, StateMachine.beginSnapshot                 awaitRestore: applies nothing
  *                            |  AppliedSnapshot                                                        |
  *                            v                                                                         v
  *   snapshot thread   write: one piece at a time ---------> SnapshotWriter ... SnapshotStore ... SnapshotReader ---> restore

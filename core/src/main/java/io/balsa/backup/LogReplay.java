@@ -56,8 +56,9 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
             workFolder = Path.of(System.getProperty("java.io.tmpdir"), "balsa-replay-" + UUID.randomUUID());
             try {
                 // A restored node replays none of these records, so they need not name a real node.
-                apply.keepOnDisk(
-                        new DiskState(machine, disk, workFolder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
+                apply.snapshots()
+                        .keepOnDisk(new DiskState(
+                                machine, disk, workFolder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
             } catch (final Throwable e) {
                 close();
                 throw e;
@@ -85,7 +86,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
 
     /** Loads a snapshot. The next entry must directly follow the snapshot. */
     void restore(final SnapshotReader snapshot) {
-        apply.restore(snapshot);
+        apply.snapshots().restore(snapshot);
     }
 
     @Override
@@ -125,7 +126,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
 
     /** Returns the time of the cluster in milliseconds since 1970, 0 if the state machine has not used the clock. */
     long timeMs() {
-        return apply.timeMs();
+        return apply.state().timeMs();
     }
 
     /**
@@ -134,7 +135,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
      */
     @Nullable
     AppliedSnapshot beginSnapshot(final SnapshotHead head) {
-        return apply.beginSnapshot(head);
+        return apply.snapshots().beginSnapshot(head);
     }
 
     @Override

@@ -96,7 +96,8 @@ class CommandVersionTest {
         reader.applyAll();
 
         assertThat(reader.versions).containsExactly(2);
-        assertThat(reader.apply.stateHash()).isEqualTo(writer.apply.stateHash());
+        assertThat(reader.apply.state().stateHash())
+                .isEqualTo(writer.apply.state().stateHash());
     }
 
     @Test
@@ -167,8 +168,8 @@ class CommandVersionTest {
 
         private SnapshotFile takeSnapshot() {
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
-            writer.offer(Objects.requireNonNull(apply.beginSnapshot(
-                    store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
+            writer.offer(Objects.requireNonNull(apply.snapshots()
+                    .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
             while (!writer.isEnded()) {
                 writer.doWork();
             }
@@ -177,7 +178,7 @@ class CommandVersionTest {
 
         private void loadSnapshot() {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.restore(reader);
+                apply.snapshots().restore(reader);
             }
         }
 

@@ -41,8 +41,9 @@ class DiskStateTest {
             while (inMemory.appliedIndex() < log.lastIndex()) {
                 final ApplyAgent onDisk = start();
                 assertThat(machine.callCount()).isZero();
-                assertThat(onDisk.stateHash())
-                        .isEqualTo(applyTo(inMemory, onDisk.appliedIndex()).stateHash());
+                assertThat(onDisk.state().stateHash())
+                        .isEqualTo(
+                                applyTo(inMemory, onDisk.appliedIndex()).state().stateHash());
 
                 onDisk.onCommit(log.lastIndex());
                 for (int cycles = random.nextInt(20); cycles > 0; cycles--) {
@@ -134,7 +135,7 @@ class DiskStateTest {
             log.command(1, sequence, sequence - 1, "a");
         }
         final ApplyAgent agent = log.agent(new TallyMachine(), 3);
-        agent.keepOnDisk(state);
+        agent.snapshots().keepOnDisk(state);
 
         assertThat(Allocation.leastBytesPerRound(() -> applyTo(agent, agent.appliedIndex() + 200)))
                 .isZero();
@@ -163,8 +164,8 @@ class DiskStateTest {
     private void assertRebuilds() {
         final ApplyAgent agent = start();
         assertThat(agent.appliedIndex()).isZero();
-        assertThat(applyAll(agent).stateHash())
-                .isEqualTo(applyAll(log.agent(new TallyMachine(), 3)).stateHash());
+        assertThat(applyAll(agent).state().stateHash())
+                .isEqualTo(applyAll(log.agent(new TallyMachine(), 3)).state().stateHash());
         assertThat(start().appliedIndex()).isEqualTo(log.lastIndex());
     }
 
@@ -174,8 +175,8 @@ class DiskStateTest {
         final DiskState state = new DiskState(onDisk, disk, DATA, identity, () -> 0);
         state.recover(log.cursor(), log.lastIndex());
         final ApplyAgent agent = log.agent(onDisk, 3);
-        agent.keepOnDisk(state);
-        agent.replay();
+        agent.snapshots().keepOnDisk(state);
+        agent.snapshots().replay();
         return agent;
     }
 

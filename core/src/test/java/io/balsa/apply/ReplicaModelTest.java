@@ -40,7 +40,7 @@ class ReplicaModelTest {
             for (long index = 1; index <= ENTRIES; index++) {
                 reference.agent.onCommit(index);
                 reference.agent.doWork();
-                hashes.put(index, reference.agent.stateHash());
+                hashes.put(index, reference.agent.state().stateHash());
             }
             run(random, follower, hashes);
             run(random, leader, hashes);
@@ -74,7 +74,7 @@ class ReplicaModelTest {
                     replica.agent.doWork();
                     final long applied = replica.agent.appliedIndex();
                     if (applied > 0) {
-                        assertThat(replica.agent.stateHash())
+                        assertThat(replica.agent.state().stateHash())
                                 .as("hash at index %d", applied)
                                 .isEqualTo(hashes.get(applied));
                     }

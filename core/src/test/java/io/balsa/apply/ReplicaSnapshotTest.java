@@ -50,7 +50,7 @@ class ReplicaSnapshotTest {
             final SnapshotStore here = open(1, seed);
             final ApplyAgent first = replica(log);
             applyUntil(first, index);
-            final long hash = first.stateHash();
+            final long hash = first.state().stateHash();
 
             final SnapshotFile file = snapshotWhileApplying(here, first);
             applyUntil(first, ENTRIES);
@@ -58,13 +58,13 @@ class ReplicaSnapshotTest {
             send(here, file, there);
             final ApplyAgent second = replica(log);
             try (SnapshotReader reader = there.newReader(Objects.requireNonNull(there.latest()))) {
-                second.restore(reader);
+                second.snapshots().restore(reader);
             }
 
             assertThat(second.appliedIndex()).isEqualTo(index);
-            assertThat(second.stateHash()).isEqualTo(hash);
+            assertThat(second.state().stateHash()).isEqualTo(hash);
             applyUntil(second, ENTRIES);
-            assertThat(second.stateHash()).isEqualTo(first.stateHash());
+            assertThat(second.state().stateHash()).isEqualTo(first.state().stateHash());
             first.onClose();
             second.onClose();
         });
@@ -85,8 +85,8 @@ class ReplicaSnapshotTest {
                 },
                 "snapshot");
         thread.start();
-        agent.offer(Objects.requireNonNull(
-                apply.beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP))));
+        agent.offer(Objects.requireNonNull(apply.snapshots()
+                .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP))));
         SnapshotResult result = agent.poll();
         while (result == null) {
             applyUntil(apply, Math.min(ENTRIES, apply.appliedIndex() + 1));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.timer.PagedArray;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
@@ -168,7 +169,8 @@ class ReplicatedClockTest {
                 .isEqualTo(writer.applyAll())
                 .hasSize(1 + 2_500)
                 .startsWith("x@1000");
-        assertThat(reader.apply.stateHash()).isEqualTo(writer.apply.stateHash());
+        assertThat(reader.apply.state().stateHash())
+                .isEqualTo(writer.apply.state().stateHash());
         assertThat(reader.timers().count()).isEqualTo(2_500);
     }
 
@@ -206,7 +208,8 @@ class ReplicatedClockTest {
 
         assertThat(reader.applyAll()).containsExactly("timer 2 for 1100@1200", "timer 3 for 1100@1200");
         assertThat(writer.applyAll()).hasSize(3);
-        assertThat(reader.apply.stateHash()).isEqualTo(writer.apply.stateHash());
+        assertThat(reader.apply.state().stateHash())
+                .isEqualTo(writer.apply.state().stateHash());
     }
 
     @Test
@@ -228,7 +231,8 @@ class ReplicatedClockTest {
     @Test
     void shouldHaveRoomOnlyBelowTheLimitOfTimers() {
         final Replica machine = new Replica();
-        final ReplicatedClock clock = new ReplicatedClock(machine, new MachineCalls(machine, new CallScratch(1)), 2);
+        final ReplicatedClock clock =
+                new ReplicatedClock(machine, new MachineCalls(machine, new CallScratch(1), new ApplyProgress()), 2);
         final PagedArray timers = new PagedArray();
         timers.ensureLongs(4);
         for (int i = 0; i < 4; i++) {
@@ -267,8 +271,8 @@ class ReplicatedClockTest {
 
         private void takeSnapshot() {
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
-            writer.offer(Objects.requireNonNull(apply.beginSnapshot(
-                    store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
+            writer.offer(Objects.requireNonNull(apply.snapshots()
+                    .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
             while (!writer.isEnded()) {
                 writer.doWork();
             }
@@ -276,7 +280,7 @@ class ReplicatedClockTest {
 
         private void loadSnapshot() {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.restore(reader);
+                apply.snapshots().restore(reader);
             }
         }
 

@@ -31,8 +31,9 @@ class ResponseLimitTest {
         apply(first);
         apply(second);
 
-        assertThat(first.stateHash()).isEqualTo(second.stateHash());
-        assertThat(first.sessionCount()).isEqualTo(second.sessionCount());
+        assertThat(first.state().stateHash()).isEqualTo(second.state().stateHash());
+        assertThat(first.state().sessions().sessionCount())
+                .isEqualTo(second.state().sessions().sessionCount());
     }
 
     @Test
@@ -64,7 +65,7 @@ class ResponseLimitTest {
 
         apply(agent);
 
-        assertThat(agent.replyBytes()).isEqualTo(SessionTable.SHORT_REPLY_BYTES);
+        assertThat(agent.state().sessions().replyBytes()).isEqualTo(SessionTable.SHORT_REPLY_BYTES);
         assertThat(out.take(egress)).contains("1/1 RESPONSE_TOO_LARGE");
     }
 

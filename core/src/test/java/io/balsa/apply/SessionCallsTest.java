@@ -76,7 +76,7 @@ class SessionCallsTest {
         replica.isFailing = true;
 
         assertThat(replica.applyAll()).containsExactly("batch");
-        assertThat(replica.apply.sessionCount()).isEqualTo(1);
+        assertThat(replica.apply.state().sessions().sessionCount()).isEqualTo(1);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
@@ -141,8 +142,8 @@ class SessionEventsTest {
     @Test
     void shouldForgetAClientThatDoesNotWaitWhenItsSessionEnds() {
         final SessionTable sessions = new SessionTable(0);
-        final SessionEvents events =
-                new SessionEvents(sessions, new MachineCalls(new JournalMachine(), new CallScratch(1)));
+        final SessionEvents events = new SessionEvents(
+                sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
         final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
         sessions.open(1, 1, 1, 0);
         events.addQueue(1, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);
@@ -161,8 +162,8 @@ class SessionEventsTest {
     @Test
     void shouldSendOnlySomeAnswersPerCycle() {
         final SessionTable sessions = new SessionTable(0);
-        final SessionEvents events =
-                new SessionEvents(sessions, new MachineCalls(new JournalMachine(), new CallScratch(1)));
+        final SessionEvents events = new SessionEvents(
+                sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
         final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
         for (int sessionId = 1; sessionId <= 5; sessionId++) {
             sessions.open(sessionId, 1, 5, 0);
@@ -210,7 +211,8 @@ class SessionEventsTest {
 
         other.load(replica);
 
-        assertThat(other.apply.stateHash()).isEqualTo(replica.apply.stateHash());
+        assertThat(other.apply.state().stateHash())
+                .isEqualTo(replica.apply.state().stateHash());
         assertThat(other.ask(session, 49)).isEqualTo(replica.ask(session, 49)).hasSize(2);
         command("send 1 next");
         assertThat(other.ask(session, 50)).containsExactly("OK until 51", "51 next");
@@ -283,13 +285,15 @@ class SessionEventsTest {
                     new SnapshotConfig(SnapshotConfig.MIN_CHUNK_LENGTH, 1, 1 << 20),
                     0);
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
-            writer.offer(Objects.requireNonNull(source.apply.beginSnapshot(
-                    store.nextHead(source.apply.appliedIndex(), source.apply.appliedTerm(), Membership.ofVoters(1)))));
+            writer.offer(Objects.requireNonNull(source.apply
+                    .snapshots()
+                    .beginSnapshot(store.nextHead(
+                            source.apply.appliedIndex(), source.apply.appliedTerm(), Membership.ofVoters(1)))));
             while (!writer.isEnded()) {
                 writer.doWork();
             }
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.restore(reader);
+                apply.snapshots().restore(reader);
             }
         }
 

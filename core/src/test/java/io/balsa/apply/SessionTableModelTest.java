@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.MemorySnapshot;
@@ -29,7 +30,7 @@ class SessionTableModelTest {
     private static final int SEEDS = 60;
     private static final int ENTRIES = 3_000;
     private static final StateMachine MACHINE = new JournalMachine();
-    private static final MachineCalls CALLS = new MachineCalls(MACHINE, new CallScratch(1));
+    private static final MachineCalls CALLS = new MachineCalls(MACHINE, new CallScratch(1), new ApplyProgress());
 
     private static final Map<Admission, Integer> SEEN = new EnumMap<>(Admission.class);
 

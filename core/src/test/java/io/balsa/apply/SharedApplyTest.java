@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.client.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
@@ -48,6 +50,31 @@ class SharedApplyTest {
 
         assertThat(answers.stream().sorted().toList())
                 .isEqualTo(expected.stream().sorted().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldClearMarksWhenWorkIsDone(final boolean usesThreads) {
+        final Group group = new Group(usesThreads);
+        final ApplyProgress progress = group.agent.state().progress;
+        group.commit("command");
+        offer(group.reads, 1, "query");
+        group.reads.onReady(1, 0);
+        assertThat(progress.has(OpenWork.QUERIES)).isTrue();
+
+        settle(0);
+
+        assertThat(answers).hasSize(2);
+        assertThat(progress.has(-1)).isFalse();
+    }
+
+    @Test
+    void shouldFailWhenPartHasWorkWithoutMark() {
+        final Group group = new Group(false);
+        offer(group.reads, 1, "query");
+        group.agent.state().progress.unmark(OpenWork.QUERIES);
+
+        assertThatThrownBy(group.agent::doWork).hasMessage("a part has work, but has not set its mark: part=queries");
     }
 
     @Test
@@ -166,7 +193,7 @@ class SharedApplyTest {
         assertThat(offer(queue, 1, "x".repeat(4000))).isFalse();
         final Group group = new Group(false);
         assertThat(group.agent.takesQueries()).isTrue();
-        group.agent.awaitRestore();
+        group.agent.snapshots().awaitRestore();
         assertThat(group.agent.takesQueries()).isFalse();
     }
 
@@ -204,7 +231,7 @@ class SharedApplyTest {
     void shouldLimitTheLateAnswersOfAllGroupsAndStillStartOneOfEach() {
         final int queryBytes = 1 << 20;
         final ApplyMemory large = new ApplyMemory(4, 8 << 20, 1 << 14, true);
-        final MachineCalls calls = new MachineCalls(new Group(false), large.scratch());
+        final MachineCalls calls = new MachineCalls(new Group(false), large.scratch(), new ApplyProgress());
         final List<LateAnswers> groups = new ArrayList<>();
         final List<Runnable> started = new ArrayList<>();
         int taken = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
@@ -82,13 +83,13 @@ class SnapshotAgentTest {
         }
 
         private AppliedSnapshot begin(final SnapshotStore store) {
-            return Objects.requireNonNull(
-                    apply.beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP)));
+            return Objects.requireNonNull(apply.snapshots()
+                    .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP)));
         }
 
         private void restore(final SnapshotStore store) {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.restore(reader);
+                apply.snapshots().restore(reader);
             }
         }
 
@@ -107,7 +108,7 @@ class SnapshotAgentTest {
             final Replica reference = new Replica(randomLog);
             final long index = 1L + random.nextInt(ENTRIES - 1);
             reference.applyUntil(index);
-            final long hash = reference.apply.stateHash();
+            final long hash = reference.apply.state().stateHash();
             writing.offer(reference.begin(snapshots));
             reference.answers();
             int steps = 0;
@@ -124,9 +125,10 @@ class SnapshotAgentTest {
             loaded.answers();
 
             assertThat(loaded.apply.appliedIndex()).isEqualTo(index);
-            assertThat(loaded.apply.stateHash()).isEqualTo(hash);
+            assertThat(loaded.apply.state().stateHash()).isEqualTo(hash);
             loaded.applyUntil(ENTRIES);
-            assertThat(loaded.apply.stateHash()).isEqualTo(reference.apply.stateHash());
+            assertThat(loaded.apply.state().stateHash())
+                    .isEqualTo(reference.apply.state().stateHash());
             assertThat(loaded.machine.journal).isEqualTo(reference.machine.journal);
             assertThat(loaded.answers()).isEqualTo(reference.answers());
         });
@@ -159,7 +161,7 @@ class SnapshotAgentTest {
         final Replica reference = new Replica(randomLog);
         for (long index = 1; index <= ENTRIES; index++) {
             reference.applyUntil(index);
-            hashes.put(index, reference.apply.stateHash());
+            hashes.put(index, reference.apply.state().stateHash());
         }
         boolean cut = true;
         for (int operation = 1; cut; operation++) {
@@ -171,12 +173,12 @@ class SnapshotAgentTest {
             final Replica restarted = new Replica(randomLog);
             if (found.latest() != null) {
                 restarted.restore(found);
-                assertThat(restarted.apply.stateHash())
+                assertThat(restarted.apply.state().stateHash())
                         .as("operation %d", operation)
                         .isEqualTo(hashes.get(restarted.apply.appliedIndex()));
             }
             restarted.applyUntil(ENTRIES);
-            assertThat(restarted.apply.stateHash())
+            assertThat(restarted.apply.state().stateHash())
                     .as("operation %d", operation)
                     .isEqualTo(hashes.get((long) ENTRIES));
         }
@@ -233,7 +235,7 @@ class SnapshotAgentTest {
         replica.applyUntil(100);
         final SnapshotHead head = store.nextHead(100, replica.apply.appliedTerm(), MEMBERSHIP);
         final SessionTable sessions = new SessionTable(0);
-        final MachineCalls calls = new MachineCalls(new JournalMachine(), new CallScratch(1));
+        final MachineCalls calls = new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress());
         final SessionImage image = SessionImage.of(sessions, new SessionEvents(sessions, calls), List.of());
         agent.offer(new AppliedSnapshot(head, null, image, new FailingView(problem)));
 
@@ -321,7 +323,8 @@ class SnapshotAgentTest {
         assertThat(loaded.apply.appliedIndex()).isZero();
         assertThatThrownBy(loaded.apply::doWork).isInstanceOf(ApplyException.class);
         assertThatThrownBy(() -> loaded.restore(store)).isInstanceOf(ApplyException.class);
-        assertThatThrownBy(() -> loaded.apply.beginSnapshot(file.head())).isInstanceOf(ApplyException.class);
+        assertThatThrownBy(() -> loaded.apply.snapshots().beginSnapshot(file.head()))
+                .isInstanceOf(ApplyException.class);
     }
 
     @Test
@@ -343,11 +346,13 @@ class SnapshotAgentTest {
         replica.applyUntil(100);
         final SnapshotFile file = take(replica);
         assertThatThrownBy(() -> replica.restore(store)).hasMessageContaining("index=100, appliedIndex=100");
-        assertThatThrownBy(() -> replica.apply.beginSnapshot(
-                        store.nextHead(101, file.head().term(), MEMBERSHIP)))
+        assertThatThrownBy(() -> replica.apply
+                        .snapshots()
+                        .beginSnapshot(store.nextHead(101, file.head().term(), MEMBERSHIP)))
                 .hasMessageContaining("index=101");
-        assertThatThrownBy(() -> replica.apply.beginSnapshot(
-                        store.nextHead(100, file.head().term() + 1, MEMBERSHIP)))
+        assertThatThrownBy(() -> replica.apply
+                        .snapshots()
+                        .beginSnapshot(store.nextHead(100, file.head().term() + 1, MEMBERSHIP)))
                 .hasMessageContaining("appliedTerm=" + file.head().term());
     }
 
@@ -371,7 +376,7 @@ class SnapshotAgentTest {
         replica.machine.withoutSnapshots = true;
         replica.applyUntil(1);
 
-        assertThat(replica.apply.beginSnapshot(store.nextHead(1, 1, MEMBERSHIP)))
+        assertThat(replica.apply.snapshots().beginSnapshot(store.nextHead(1, 1, MEMBERSHIP)))
                 .isNull();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
@@ -118,7 +119,8 @@ class StateHashesTest {
 
     /** The hashes of a node, and its state machine. */
     private static final class Node implements StateMachine {
-        private final StateHashes hashes = new StateHashes(this, new MachineCalls(this, new CallScratch(1)));
+        private final StateHashes hashes =
+                new StateHashes(this, new MachineCalls(this, new CallScratch(1), new ApplyProgress()));
         /** The intervals after which {@link #stateHash} was called. */
         private final List<Long> hashed = new ArrayList<>();
 

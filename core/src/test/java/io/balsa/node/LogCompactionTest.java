@@ -99,7 +99,7 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0
                     && cluster.node(loadingId).appliedIndex()
                             == cluster.node(leaderId).appliedIndex());
-            cluster.node(loadingId).parts().apply().awaitRestore();
+            cluster.node(loadingId).parts().apply().snapshots().awaitRestore();
             cluster.stop(leaderId);
             cluster.start(awayId);
 

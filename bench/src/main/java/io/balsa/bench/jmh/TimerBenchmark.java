@@ -84,7 +84,7 @@ public class TimerBenchmark {
     @OperationsPerInvocation(TIMERS_PER_MS)
     public long millisecond() {
         apply(ENTRIES_PER_MS);
-        return agent.nextTimerMs();
+        return agent.state().nextTimerMs();
     }
 
     private void apply(final int count) {

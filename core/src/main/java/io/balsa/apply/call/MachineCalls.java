@@ -1,5 +1,6 @@
 package io.balsa.apply.call;
 
+import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.StorageException;
 import io.balsa.statemachine.ApplyException;
@@ -12,7 +13,6 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,21 +47,28 @@ public final class MachineCalls {
     private static final int MOST_CAUSES = 100;
 
     private final StateMachine stateMachine;
-    private final ThrownExceptions exceptions = new ThrownExceptions();
+    private final ThrownExceptions exceptions;
+    private final ApplyProgress progress;
     private CallScratch scratch;
     /** Null for a state machine in memory. */
     private @Nullable CallEffects effects;
 
     private boolean isApplying;
-    private final AtomicLong failedCount = new AtomicLong();
+    private long failedCount;
 
-    public MachineCalls(final StateMachine stateMachine, final CallScratch scratch) {
+    public MachineCalls(final StateMachine stateMachine, final CallScratch scratch, final ApplyProgress progress) {
+        this.progress = progress;
+        exceptions = new ThrownExceptions(progress);
         this.scratch = scratch;
         this.stateMachine = stateMachine;
     }
 
     public ThrownExceptions exceptions() {
         return exceptions;
+    }
+
+    public ApplyProgress progress() {
+        return progress;
     }
 
     public RunningCall running() {
@@ -364,9 +371,13 @@ public final class MachineCalls {
         }
     }
 
+    private synchronized long countFailure() {
+        return ++failedCount;
+    }
+
     /** Logs only the first, second, fourth, eighth error and so on. So a client that repeats a failing request cannot fill the disk. */
     private void onFailed(final String circumstances, final Throwable cause) {
-        if (Long.bitCount(failedCount.incrementAndGet()) != 1) {
+        if (Long.bitCount(countFailure()) != 1) {
             return;
         }
         final String text = "the state machine threw an exception " + circumstances;

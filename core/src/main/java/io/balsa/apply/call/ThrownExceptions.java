@@ -1,7 +1,8 @@
 package io.balsa.apply.call;
 
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A client that repeats a failing command must not slow the cluster down to one entry per round trip. So the entries that are already
  * committed at a confirmation are applied and answered without a wait. Their exceptions are confirmed together.
  *
- * <p>Threading: as {@link io.balsa.apply.ApplyAgent#restore}. Any thread may call {@link #totalCount}.
+ * <p>Threading: the owner of the state. Any thread may call {@link #totalCount}.
  */
 public final class ThrownExceptions {
     /** Result of {@link #countIn} for entries that this node has not applied since its start, or has forgotten. */
@@ -23,16 +24,19 @@ public final class ThrownExceptions {
     /** The node waits at the latest after this many exceptions, so that the other nodes still remember the first one. */
     private static final int MOST_IN_DOUBT = KEPT / 8;
 
-    private final AtomicLong totalCount = new AtomicLong();
+    private static final long[] NO_INDEXES = {};
+    private static final int[] NO_COUNTS = {};
+
+    private final ApplyProgress progress;
+    private volatile long totalCount;
     /** A ring of the indexes of entries with exceptions. It grows with them. */
-    private long[] indexes = {};
+    private long[] indexes = NO_INDEXES;
     /** The number of exceptions of each entry. One entry may expire many timers. */
-    private int[] counts = {};
+    private int[] counts = NO_COUNTS;
 
     private int newestSlot;
     private long forgottenIndex;
     private long restoredIndex;
-    private long appliedIndex;
     private boolean isCompared;
 
     private @Nullable Exception firstInDoubt;
@@ -43,7 +47,9 @@ public final class ThrownExceptions {
     private long doubtCount;
     private boolean isJustConfirmed;
 
-    ThrownExceptions() {}
+    ThrownExceptions(final ApplyProgress progress) {
+        this.progress = progress;
+    }
 
     /** Makes exceptions put the state in doubt. The caller must then {@link #confirm} them. */
     public void requireConfirmation() {
@@ -52,11 +58,13 @@ public final class ThrownExceptions {
 
     /** Records an exception for the entry that is being applied. */
     void add(final Exception thrown) {
-        final long index = appliedIndex + 1;
-        totalCount.incrementAndGet();
+        final long index = progress.appliedIndex() + 1;
+        final long count = totalCount + 1;
+        totalCount = count;
         if (!isCompared) {
             return;
         }
+        progress.mark(OpenWork.EXCEPTIONS);
         remember(index);
         if (firstInDoubt == null) {
             firstInDoubt = thrown;
@@ -81,13 +89,8 @@ public final class ThrownExceptions {
         counts[newestSlot]++;
     }
 
-    public void onApplied(final long index) {
-        appliedIndex = index;
-    }
-
     /** Called when a snapshot has replaced the state. */
     public void onRestored(final long index) {
-        appliedIndex = index;
         restoredIndex = index;
         firstInDoubt = null;
     }
@@ -99,12 +102,12 @@ public final class ThrownExceptions {
 
     /** Returns whether the next entry must wait for {@link #confirm}. */
     public boolean isWaiting() {
-        return isInDoubt() && appliedIndex >= waitIndex;
+        return isInDoubt() && progress.appliedIndex() >= waitIndex;
     }
 
     /** Returns whether the node will wait after the entry that is being applied. */
     public boolean waitsAfterEntry() {
-        return isInDoubt() && appliedIndex + 1 >= waitIndex;
+        return isInDoubt() && progress.appliedIndex() + 1 >= waitIndex;
     }
 
     /** Returns the first exception that is in doubt, or null. */
@@ -136,6 +139,7 @@ public final class ThrownExceptions {
         firstInDoubt = null;
         waitIndex = commitIndex;
         isJustConfirmed = true;
+        progress.mark(OpenWork.EXCEPTIONS);
     }
 
     /** Returns what {@link #takeConfirmation} would return. */
@@ -147,6 +151,9 @@ public final class ThrownExceptions {
     public boolean takeConfirmation() {
         final boolean wasConfirmed = isJustConfirmed;
         isJustConfirmed = false;
+        if (!isInDoubt()) {
+            progress.unmark(OpenWork.EXCEPTIONS);
+        }
         return wasConfirmed;
     }
 
@@ -169,6 +176,6 @@ public final class ThrownExceptions {
 
     /** Returns the number of exceptions since the start of the node. */
     public long totalCount() {
-        return totalCount.get();
+        return totalCount;
     }
 }

@@ -148,8 +148,9 @@ final class GroupLoop implements Chores, Executor {
                 group.published,
                 services);
         final Replica replica = new Replica(parts, services, parts.attach(router, services));
-        parts.apply().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
-        parts.apply().users().limitAdministrators(host.config().adminUsers());
+        parts.apply().state().users().useConnections(connectionId -> host.clientPort()
+                .userOf(connectionId));
+        parts.apply().state().users().limitAdministrators(host.config().adminUsers());
         loop.replicas().add(slot, replica);
         group.published.share(fitness);
         group.onStarted(replica);

@@ -146,7 +146,7 @@ public final class HostedGroup {
             CloseHelper.closeAll(
                     stopped::closeTurns,
                     stopped.parts().apply().splits()::discard,
-                    stopped.parts().apply()::closeTimers,
+                    stopped.parts().apply().state()::closeTimers,
                     open);
         } else {
             CloseHelper.close(open);

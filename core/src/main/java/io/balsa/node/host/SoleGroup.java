@@ -72,7 +72,7 @@ public final class SoleGroup {
             final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, Membership.ofVoters(config.firstMembers()), slot);
             final ReplicaParts parts =
                     new ReplicaParts(config, seat, raftConfig, recovery, origin, service, published, services);
-            resources.<AutoCloseable>add(parts.apply()::closeTimers);
+            resources.<AutoCloseable>add(parts.apply().state()::closeTimers);
             final NodeArchive archive = resources.add(new NodeArchive(
                     environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
             addDiskWork(parts, archive, services.stageTimes());
@@ -86,10 +86,10 @@ public final class SoleGroup {
             loop.replicas().add(slot, replica);
             host.addresses().connect(peers, port);
             port.guardSessions(replica.sessionOwners());
-            parts.apply().users().useConnections(port::userOf);
+            parts.apply().state().users().useConnections(port::userOf);
 
             final BlockedCalls blocked =
-                    host.watch(parts.apply().runningCall(), hasApplyThread ? null : port::tellBusy);
+                    host.watch(parts.apply().state().runningCall(), hasApplyThread ? null : port::tellBusy);
             final AddressExchange addresses = host.addresses();
             host.connect(loop, peers, loop.newTraffic(port, null), nowNs -> addresses.tick());
             metrics = NodeMetrics.ofNode(host, status, parts, archive);

@@ -173,15 +173,15 @@ public final class NodeRecovery {
     /** Loads the newest snapshot, if there is one. With a state on disk, continues to the index of that state. */
     void restore(final ApplyAgent apply, final RaftStatus raft) {
         if (diskState != null) {
-            apply.keepOnDisk(diskState);
+            apply.snapshots().keepOnDisk(diskState);
         }
         if (snapshot != null && !isNew) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
-                apply.restore(reader);
+                apply.snapshots().restore(reader);
             }
         }
         if (diskState != null && !isNew) {
-            apply.replay();
+            apply.snapshots().replay();
         }
         final int nodeId = config.nodeId();
         apply.rights()

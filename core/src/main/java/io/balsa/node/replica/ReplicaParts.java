@@ -133,7 +133,7 @@ public final class ReplicaParts {
                     schedule()::wakeUp);
             states = new StateComparison(config, host.clock(), raft, apply, counters);
         } catch (final Throwable e) {
-            apply.closeTimers();
+            apply.state().closeTimers();
             throw e;
         }
     }

@@ -83,7 +83,7 @@ public final class StateComparison implements StateHashHandler {
         this.apply = apply;
         this.counters = counters;
         exceptions = new ExceptionComparison(config, raft, apply);
-        own = apply.hashes();
+        own = apply.state().hashes();
         own.takeEvery(
                 config.get(NodeSetting.STATE_COMPARE_ENTRIES),
                 clock,

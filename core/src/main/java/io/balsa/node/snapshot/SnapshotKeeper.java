@@ -347,7 +347,7 @@ final class SnapshotKeeper {
 
     private void take() {
         final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
-        apply.beginSnapshot(isWitness ? head.withoutState() : head, this::onBegun);
+        apply.snapshots().beginSnapshot(isWitness ? head.withoutState() : head, this::onBegun);
     }
 
     private void onBegun(final @Nullable AppliedSnapshot taken) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
- * see {@link ApplyAgent#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
+ * see {@link io.balsa.apply.StateSnapshots#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
  * because the state may be partly replaced.
  */
 final class SnapshotLoader implements Agent {
@@ -33,7 +33,7 @@ final class SnapshotLoader implements Agent {
 
     /** Passes a snapshot to the loader, which closes it later. The state must be {@linkplain ApplyAgent#isAtHand at hand}. */
     void offer(final SnapshotReader snapshot) {
-        apply.awaitRestore();
+        apply.snapshots().awaitRestore();
         offered.setRelease(snapshot);
     }
 
@@ -44,7 +44,7 @@ final class SnapshotLoader implements Agent {
             return 0;
         }
         try (snapshot) {
-            apply.restore(snapshot);
+            apply.snapshots().restore(snapshot);
         }
         onLoaded.run();
         return 1;

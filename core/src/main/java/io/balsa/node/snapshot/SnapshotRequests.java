@@ -41,7 +41,7 @@ public final class SnapshotRequests {
         this.apply = apply;
         this.keeper = keeper;
         this.jobs = jobs;
-        administrators = apply.administrators();
+        administrators = apply.state().administrators();
         this.egress = egress;
         pending = apply.memory().newReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
     }

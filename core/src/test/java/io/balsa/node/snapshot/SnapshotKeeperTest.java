@@ -93,7 +93,7 @@ class SnapshotKeeperTest {
     /** Another thread is changing the state. The received snapshot turned out to be damaged after it was opened. */
     @Test
     void shouldTakeNoSnapshotWhileOneIsBeingLoaded() {
-        apply.awaitRestore();
+        apply.snapshots().awaitRestore();
 
         keeper.want(0);
         keeper.doWork();
@@ -111,7 +111,7 @@ class SnapshotKeeperTest {
         try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(1, 1, MEMBERS))) {
             received = file.publish();
         }
-        apply.awaitRestore();
+        apply.snapshots().awaitRestore();
 
         assertThat(keeper.install(received)).isEqualTo(SnapshotKeeper.Installation.DONE);
     }

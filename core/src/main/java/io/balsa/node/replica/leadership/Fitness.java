@@ -106,7 +106,7 @@ public final class Fitness {
         }
         isBehindLeader &= raft.commitIndex() < raft.leaderCommitIndex();
         if ((isDue || isStateFull) && apply.diskState() != null && apply.isAtHand()) {
-            isStateFull = apply.isDiskFull();
+            isStateFull = apply.state().isDiskFull();
         }
     }
 

@@ -160,7 +160,8 @@ public final class LeadershipNotice {
 
         private void call(final Runnable method) {
             // During a turn, the mark belongs to the apply thread.
-            final RunningCall mark = apply.isLent() ? new RunningCall() : apply.runningCall();
+            final RunningCall mark =
+                    apply.isLent() ? new RunningCall() : apply.state().runningCall();
             mark.begin(ServiceCall.LISTENER);
             try {
                 method.run();

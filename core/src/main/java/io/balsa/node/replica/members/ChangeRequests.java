@@ -53,7 +53,7 @@ public final class ChangeRequests {
         this.raft = raft;
         this.handOver = handOver;
         this.adminRequests = adminRequests;
-        administrators = apply.administrators();
+        administrators = apply.state().administrators();
         this.egress = egress;
     }
 

@@ -119,7 +119,7 @@ public final class ClientRequests implements IngressHandler {
             return 0;
         }
         if (stateFull && apply.isAtHand()) {
-            stateFull = apply.isDiskFull();
+            stateFull = apply.state().isDiskFull();
         }
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
@@ -209,7 +209,7 @@ public final class ClientRequests implements IngressHandler {
             isLastRejected = isRejected;
         }
         if (isRejected) {
-            stateFull = apply.isDiskFull();
+            stateFull = apply.state().isDiskFull();
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);

@@ -100,7 +100,7 @@ public final class LeaderClock {
         if (!isUsed || isKept || !raft.isLeader() || apply.isAwaitingRestore()) {
             return 0;
         }
-        final long expiryMs = apply.nextTimerMs();
+        final long expiryMs = apply.state().nextTimerMs();
         // The log may already have a time entry at or after the timer's expiry time. The timer then expires when that
         // entry is applied.
         final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
@@ -122,7 +122,7 @@ public final class LeaderClock {
 
     /** Returns the milliseconds until this node must append a time entry for a timer, or {@code Long.MAX_VALUE} if there is no such timer. */
     public long untilTimerMs() {
-        final long expiryMs = isUsed && raft.isLeader() ? apply.nextTimerMs() : Timers.NOT_SCHEDULED;
+        final long expiryMs = isUsed && raft.isLeader() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
         if (expiryMs == Timers.NOT_SCHEDULED) {
             return Long.MAX_VALUE;
         }
@@ -183,7 +183,8 @@ public final class LeaderClock {
     }
 
     private long nowMs() {
-        return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, apply.timeMs()));
+        return clock.timeMs(
+                machineTimeMs.getAsLong(), Math.max(writtenMs, apply.state().timeMs()));
     }
 
     private boolean tryWrite(final long timeMs) {
@@ -205,6 +206,6 @@ public final class LeaderClock {
 
     /** After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}. */
     private boolean isEntryKnownToMembers() {
-        return apply.timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
+        return apply.state().timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
     }
 }

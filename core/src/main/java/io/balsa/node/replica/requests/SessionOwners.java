@@ -33,7 +33,7 @@ public final class SessionOwners implements SessionGuard {
         this.clock = clock;
         stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
         this.apply = apply;
-        users = apply.users();
+        users = apply.state().users();
         this.log = log;
     }
 
