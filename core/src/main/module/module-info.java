@@ -17,9 +17,11 @@ module io.balsa.core {
     // Only the command-line tools use the next two modules, so an application does not need them.
     requires static info.picocli;
     requires static com.fasterxml.jackson.databind;
+    opens io.balsa.tools to info.picocli;
+    opens io.balsa.tools.data to info.picocli;
+    opens io.balsa.tools.hosts to info.picocli;
     opens io.balsa.kv.tools to info.picocli;
     opens io.balsa.kv.tools.cluster to info.picocli;
-    opens io.balsa.kv.tools.data to info.picocli;
     opens io.balsa.kv.tools.keys to info.picocli;
     opens io.balsa.kv.tools.server to info.picocli;
 
@@ -44,8 +46,8 @@ module io.balsa.core {
     exports io.balsa.kv.machine to io.balsa.etcd;
     exports io.balsa.kv.protocol to io.balsa.etcd;
     exports io.balsa.kv.store to io.balsa.etcd;
-    exports io.balsa.kv.tools to io.balsa.etcd;
     exports io.balsa.network to io.balsa.etcd;
+    exports io.balsa.tools to io.balsa.etcd;
 
     // These packages contain a few types that the API uses for node settings, node status and backups.
     exports io.balsa.disk;

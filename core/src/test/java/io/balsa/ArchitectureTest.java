@@ -114,6 +114,22 @@ class ArchitectureTest {
                             "node",
                             "snapshot",
                             "statemachine",
+                            "tls",
+                            "tools")),
+            // These commands serve every state machine, so they do not know the store.
+            entry(
+                    "tools",
+                    List.of(
+                            "archive",
+                            "backup",
+                            "client",
+                            "codec",
+                            "consensus",
+                            "disk",
+                            "log",
+                            "node",
+                            "snapshot",
+                            "statemachine",
                             "tls")));
 
     private static final DescribedPredicate<JavaClass> SOCKETS = belongTo(
@@ -234,7 +250,7 @@ class ArchitectureTest {
 
     /** In {@code client} and {@code kv}, the top package has both the API's entry points and its values, so it is left out. */
     @ParameterizedTest
-    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)", "log.(**)"})
+    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)", "log.(**)", "tools.(**)"})
     void shouldHaveNoCyclesBetweenSubpackages(final String pattern) {
         check(slices().matching("io.balsa." + pattern).should().beFreeOfCycles());
     }
@@ -246,7 +262,11 @@ class ArchitectureTest {
         "kv.store.., kv",
         "kv, kv.tools..",
         "kv.machine, kv.tools..",
-        "kv.protocol, kv.tools.."
+        "kv.protocol, kv.tools..",
+        "kv, tools..",
+        "kv.machine, tools..",
+        "kv.protocol, tools..",
+        "kv.store, tools.."
     })
     void shouldNotUseAHigherLayer(final String lower, final String higher) {
         check(noClasses()
@@ -315,7 +335,7 @@ class ArchitectureTest {
     void shouldUseFilesAndProcessesOnlyInDiskAndCommandLine() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(tree("disk"), tree("kv.tools"))
+                .resideOutsideOfPackages(tree("disk"), tree("tools"), tree("kv.tools"))
                 .should()
                 .dependOnClassesThat(FILES.or(belongTo("processes", ProcessBuilder.class))));
     }
@@ -337,7 +357,7 @@ class ArchitectureTest {
     void shouldUseTheLibrariesOfTheCommandLineOnlyThere() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(tree("kv.tools"))
+                .resideOutsideOfPackages(tree("tools"), tree("kv.tools"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("picocli..", "com.fasterxml.jackson.."));
@@ -348,7 +368,7 @@ class ArchitectureTest {
     void shouldNotDependOnTheLocaleOutsideTheCommandLine() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(tree("kv.tools"))
+                .resideOutsideOfPackages(tree("tools"), tree("kv.tools"))
                 .should()
                 .callMethod(String.class, "format", String.class, Object[].class)
                 .orShould()

@@ -2,7 +2,7 @@ package io.balsa.bench;
 
 import io.balsa.bench.start.ScriptedCluster;
 import io.balsa.compare.history.Parts;
-import io.balsa.kv.tools.CommandLines;
+import io.balsa.tools.CommandLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

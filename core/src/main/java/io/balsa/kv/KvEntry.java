@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.protocol.KvText;
+import io.balsa.codec.PrintableText;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -27,7 +27,7 @@ public record KvEntry(byte[] key, byte[] value, long version) {
     /** Returns the first bytes of key and value as quoted text, or as hexadecimal digits if they are not text. */
     @Override
     public String toString() {
-        return KvText.bytes(new UnsafeBuffer(key), 0, key.length) + "="
-                + KvText.bytes(new UnsafeBuffer(value), 0, value.length) + ", version=" + version;
+        return PrintableText.bytes(new UnsafeBuffer(key), 0, key.length) + "="
+                + PrintableText.bytes(new UnsafeBuffer(value), 0, value.length) + ", version=" + version;
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.protocol.KvText;
+import io.balsa.codec.PrintableText;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -74,12 +74,14 @@ public record KvRange(byte[] from, byte[] to, boolean isOneKey) {
     /** Returns the key, or the bounds, as quoted text or hexadecimal digits. */
     @Override
     public String toString() {
-        final String first = KvText.bytes(new UnsafeBuffer(from), 0, from.length);
+        final String first = PrintableText.bytes(new UnsafeBuffer(from), 0, from.length);
         if (isOneKey) {
             return first;
         }
         return (from.length == 0 ? "\"\"" : first) + " to "
-                + (to.length == 0 ? "the last key" : "before " + KvText.bytes(new UnsafeBuffer(to), 0, to.length));
+                + (to.length == 0
+                        ? "the last key"
+                        : "before " + PrintableText.bytes(new UnsafeBuffer(to), 0, to.length));
     }
 
     int length() {

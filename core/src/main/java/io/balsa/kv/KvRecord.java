@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.protocol.KvText;
+import io.balsa.codec.PrintableText;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,7 +47,7 @@ public record KvRecord(
     /** Returns the first bytes of key and value as quoted text, or as hexadecimal digits if they are not text. */
     @Override
     public String toString() {
-        return KvText.bytes(new UnsafeBuffer(key), 0, key.length) + "="
-                + KvText.bytes(new UnsafeBuffer(value), 0, value.length) + ", revision=" + modRevision;
+        return PrintableText.bytes(new UnsafeBuffer(key), 0, key.length) + "="
+                + PrintableText.bytes(new UnsafeBuffer(value), 0, value.length) + ", revision=" + modRevision;
     }
 }

@@ -6,6 +6,6 @@ public final class LogCommand {
 
     /** Runs the command that the arguments name, then exits the JVM. */
     public static void main(final String[] arguments) {
-        System.exit(Programs.run("io.balsa.kv.tools.data.LogProgram", arguments));
+        System.exit(Programs.run("io.balsa.kv.tools.data.StoreLog", arguments));
     }
 }

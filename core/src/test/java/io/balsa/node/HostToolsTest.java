@@ -9,8 +9,8 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.Folders;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.tools.data.BackupProgram;
-import io.balsa.kv.tools.data.LogProgram;
+import io.balsa.kv.tools.data.StoreBackup;
+import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
 import io.balsa.testing.Background;
@@ -290,14 +290,14 @@ class HostToolsTest {
     @Test
     void shouldNeedJacksonOnlyForABackupWithJsonOutput() throws Exception {
         final List<URL> libraries = new ArrayList<>();
-        for (final Class<?> type : List.of(BackupProgram.class, Raft.class, CommandLine.class, DirectBuffer.class)) {
+        for (final Class<?> type : List.of(StoreBackup.class, Raft.class, CommandLine.class, DirectBuffer.class)) {
             libraries.add(type.getProtectionDomain().getCodeSource().getLocation());
         }
         try (TestHosts hosts = start("old", 1, config -> config);
                 URLClassLoader loader =
                         new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             hosts.create(IntStream.of(0), 1);
-            final Method run = loader.loadClass(BackupProgram.class.getName()).getMethod("run", String[].class);
+            final Method run = loader.loadClass(StoreBackup.class.getName()).getMethod("run", String[].class);
             final String file = root.resolve("all/group-0.snapshot").toString();
 
             for (final Object arguments : new String[][] {
@@ -346,11 +346,11 @@ class HostToolsTest {
     }
 
     private void backup(final int exitCode, final String line) {
-        run(BackupProgram.commandLine(out), exitCode, line);
+        run(StoreBackup.commandLine(out), exitCode, line);
     }
 
     private void log(final int exitCode, final String line) {
-        run(LogProgram.commandLine(out, () -> 0), exitCode, line);
+        run(StoreLog.commandLine(out, () -> 0), exitCode, line);
     }
 
     private void run(final CommandLine program, final int exitCode, final String line) {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
-import io.balsa.kv.tools.data.VerifiedDirectory;
 import io.balsa.log.directory.CatchUpMark;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.LogRepair;
 import io.balsa.log.format.LogConfig;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import io.balsa.tools.data.VerifiedDirectory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.NodeCertificate;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

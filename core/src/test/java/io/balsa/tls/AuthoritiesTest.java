@@ -3,9 +3,9 @@ package io.balsa.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Thorough;
+import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

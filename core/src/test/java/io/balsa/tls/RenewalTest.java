@@ -2,10 +2,10 @@ package io.balsa.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.balsa.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
+import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;

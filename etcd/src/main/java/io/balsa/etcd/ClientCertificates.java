@@ -1,9 +1,9 @@
 package io.balsa.etcd;
 
+import io.balsa.codec.PrintableText;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLogins;
-import io.balsa.kv.protocol.KvText;
 import io.balsa.tls.CertificateUser;
 import io.balsa.tls.TlsFailure;
 import io.netty.channel.Channel;
@@ -99,7 +99,8 @@ final class ClientCertificates {
                             .replace("tls.authorities", ServerTls.AUTHORITIES);
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "a connection to etcd.port is rejected: address=" + address + ", reason=" + KvText.name(reason)
+                    "a connection to etcd.port is rejected: address=" + address + ", reason="
+                            + PrintableText.name(reason)
                             + (failures == LINES_PER_PERIOD ? "; the next rejections may not be logged" : ""));
         }
     }

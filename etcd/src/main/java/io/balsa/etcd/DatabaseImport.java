@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.codec.PrintableText;
 import io.balsa.etcd.DatabaseExport.StoredLease;
 import io.balsa.etcd.KvMessages.KeyValue;
 import io.balsa.etcd.bolt.BoltReader;
@@ -16,7 +17,6 @@ import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvRightsCodec;
-import io.balsa.kv.protocol.KvText;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreImport;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class DatabaseImport implements EtcdFormats {
         if (new String(key, UTF_8).equals("storageVersion")
                 && !KNOWN_VERSIONS.matcher(new String(value, UTF_8)).matches()) {
             throw new UncheckedIOException(new IOException("unknown storage version: expected=3.4 to 3.7, found="
-                    + KvText.bytes(new UnsafeBuffer(value), 0, value.length)
+                    + PrintableText.bytes(new UnsafeBuffer(value), 0, value.length)
                     + "; use a newer release of Balsa, or downgrade etcd and save a new snapshot"));
         }
     }
@@ -148,7 +148,8 @@ public final class DatabaseImport implements EtcdFormats {
         if (key.length > KvRequestLayout.MAX_KEY_LENGTH || record.value().length > KvRequestLayout.MAX_VALUE_LENGTH) {
             throw new UncheckedIOException(
                     new IOException(
-                            "a key or value is too long: key=" + KvText.bytes(new UnsafeBuffer(key), 0, key.length)
+                            "a key or value is too long: key="
+                                    + PrintableText.bytes(new UnsafeBuffer(key), 0, key.length)
                                     + ", valueBytes=" + record.value().length + ", limits="
                                     + KvRequestLayout.MAX_KEY_LENGTH + "/" + KvRequestLayout.MAX_VALUE_LENGTH
                                     + "; delete the key in etcd, compact to a later revision with --physical, and save a new snapshot"));
@@ -163,7 +164,7 @@ public final class DatabaseImport implements EtcdFormats {
     private static long revision(final byte[] bytes) {
         if (bytes.length < DatabaseExport.REVISION_LENGTH || bytes[Long.BYTES] != '_') {
             throw new IllegalArgumentException(
-                    "invalid revision: bytes=" + KvText.bytes(new UnsafeBuffer(bytes), 0, bytes.length));
+                    "invalid revision: bytes=" + PrintableText.bytes(new UnsafeBuffer(bytes), 0, bytes.length));
         }
         return ByteBuffer.wrap(bytes).getLong();
     }

@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.codec.PrintableText;
 import io.balsa.etcd.AuthMessages.Permission;
 import io.balsa.etcd.AuthMessages.UserAddOptions;
 import io.balsa.etcd.bolt.BoltBucket;
@@ -12,7 +13,6 @@ import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
-import io.balsa.kv.protocol.KvText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ final class DatabaseRights {
     private static String checked(final byte[] key, final String name) {
         if (!name.equals(new String(key, UTF_8))) {
             throw new IllegalArgumentException(
-                    "a user or role is stored under another name: name=" + KvText.name(name));
+                    "a user or role is stored under another name: name=" + PrintableText.name(name));
         }
         return name;
     }
@@ -109,7 +109,7 @@ final class DatabaseRights {
         if (!lost.isEmpty()) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "a snapshot for etcd lacks some passwords: users=" + KvText.name(lost.toString())
+                    "a snapshot for etcd lacks some passwords: users=" + PrintableText.name(lost.toString())
                             + "; set them again with etcdctl user passwd, and save a new snapshot");
         }
     }

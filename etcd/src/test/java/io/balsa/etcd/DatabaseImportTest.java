@@ -21,7 +21,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvUserSession;
-import io.balsa.kv.tools.data.BackupProgram;
+import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -364,7 +364,7 @@ final class DatabaseImportTest {
 
     private int restore(final Path file, final Path to) {
         errors.getBuffer().setLength(0);
-        return BackupProgram.commandLine(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8))
+        return StoreBackup.commandLine(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8))
                 .setErr(new PrintWriter(errors))
                 .execute("restore", file.toString(), "--to=" + to, "--cluster-id=1", "--nodes=1");
     }

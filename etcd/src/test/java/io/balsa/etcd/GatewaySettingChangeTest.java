@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.balsa.client.FreePorts;
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.FreePorts;
 import io.balsa.consensus.membership.MembershipChange;
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import java.io.PrintWriter;

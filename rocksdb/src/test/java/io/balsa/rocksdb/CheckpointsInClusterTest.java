@@ -9,8 +9,8 @@ import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.tools.data.BackupProgram;
-import io.balsa.kv.tools.data.LogProgram;
+import io.balsa.kv.tools.data.StoreBackup;
+import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeRestore;
@@ -121,12 +121,12 @@ class CheckpointsInClusterTest {
                 .flatMap(Stream::of)
                 .anyMatch(name -> name.endsWith(".snapshot")));
         final Path online = folder.resolve("online");
-        assertThat(BackupProgram.run("create", "--to", online.toString(), "--node", member.clientAddress()))
+        assertThat(StoreBackup.run("create", "--to", online.toString(), "--node", member.clientAddress()))
                 .isZero();
         // Without this file, the program does not recognize the node's directory, and uses the client port.
         final Path hidden = Files.move(folder.resolve("old/node.id"), folder.resolve("node.id"));
         final Path remote = folder.resolve("remote");
-        assertThat(BackupProgram.run("create", "--to", remote.toString(), "--node", member.clientAddress()))
+        assertThat(StoreBackup.run("create", "--to", remote.toString(), "--node", member.clientAddress()))
                 .isZero();
         Files.move(hidden, folder.resolve("old/node.id"));
         final int onlineCount = rowCount;
@@ -150,13 +150,13 @@ class CheckpointsInClusterTest {
                 onlineCount);
         assertThatThrownBy(() -> offline.replay(KvStateMachine::new, Long.MAX_VALUE, Long.MAX_VALUE))
                 .hasMessageContaining("only a DiskStateMachine");
-        assertThat(LogProgram.run("verify", folder.resolve("old").toString())).isZero();
-        assertThat(LogProgram.run("inspect", folder.resolve("old").toString())).isZero();
-        assertThat(BackupProgram.run("verify", archive.toString())).isZero();
+        assertThat(StoreLog.run("verify", folder.resolve("old").toString())).isZero();
+        assertThat(StoreLog.run("inspect", folder.resolve("old").toString())).isZero();
+        assertThat(StoreBackup.run("verify", archive.toString())).isZero();
     }
 
     private void assertRestores(final Path backup, final int expectedRows) throws IOException {
-        assertThat(BackupProgram.run("verify", backup.toString())).isZero();
+        assertThat(StoreBackup.run("verify", backup.toString())).isZero();
         final NodeConfig config = config("from-" + backup.getFileName(), 1, member(1))
                 .clusterId(8)
                 .build();

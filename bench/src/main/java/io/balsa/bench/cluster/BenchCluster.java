@@ -3,8 +3,8 @@ package io.balsa.bench.cluster;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.StorageException;
-import io.balsa.kv.tools.ClusterException;
 import io.balsa.node.StageFile;
+import io.balsa.tools.ClusterException;
 import java.util.Optional;
 
 /**

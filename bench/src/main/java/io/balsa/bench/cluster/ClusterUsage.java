@@ -1,7 +1,7 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.client.StatusReport;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

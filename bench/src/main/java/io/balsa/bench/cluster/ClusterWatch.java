@@ -3,7 +3,7 @@ package io.balsa.bench.cluster;
 import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

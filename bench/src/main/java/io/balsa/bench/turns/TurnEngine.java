@@ -5,7 +5,7 @@ import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.client.ClientException;
 import io.balsa.compare.fork.FairOrder;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.balsa.kv.protocol;
 
+import io.balsa.codec.PrintableText;
 import io.balsa.kv.KvCompare;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -64,11 +65,13 @@ final class KvTxnText {
     }
 
     private String keys(final KvItem item) {
-        return KvText.bytes(buffer, item.keyOffset(), item.keyLength())
-                + (item.isOneKey() ? "" : ".." + KvText.bytes(buffer, item.rangeEndOffset(), item.rangeEndLength()));
+        return PrintableText.bytes(buffer, item.keyOffset(), item.keyLength())
+                + (item.isOneKey()
+                        ? ""
+                        : ".." + PrintableText.bytes(buffer, item.rangeEndOffset(), item.rangeEndLength()));
     }
 
     private String value(final KvItem item) {
-        return item.valueLength() == 0 ? "\"\"" : KvText.bytes(buffer, item.valueOffset(), item.valueLength());
+        return item.valueLength() == 0 ? "\"\"" : PrintableText.bytes(buffer, item.valueOffset(), item.valueLength());
     }
 }

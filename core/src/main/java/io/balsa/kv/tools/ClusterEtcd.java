@@ -3,6 +3,8 @@ package io.balsa.kv.tools;
 import io.balsa.client.FreePorts;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.ClusterTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
 import io.balsa.tls.TlsConfig;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

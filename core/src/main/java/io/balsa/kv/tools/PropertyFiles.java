@@ -3,6 +3,7 @@ package io.balsa.kv.tools;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.WholeFile;
+import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;

@@ -24,7 +24,7 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
-import io.balsa.kv.tools.data.LogProgram;
+import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -35,6 +35,7 @@ import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -326,7 +327,7 @@ class CertificateUsersTest {
     private static String log(final String... arguments) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final PrintStream out = new PrintStream(bytes, true, UTF_8);
-        final int exitCode = LogProgram.commandLine(out, () -> 0)
+        final int exitCode = StoreLog.commandLine(out, () -> 0)
                 .setErr(new PrintWriter(out, true, UTF_8))
                 .execute(arguments);
         assertThat(exitCode).as(bytes.toString(UTF_8)).isZero();

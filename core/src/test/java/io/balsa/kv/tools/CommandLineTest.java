@@ -8,11 +8,12 @@ import io.balsa.disk.DiskLock;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
 import io.balsa.kv.tools.cluster.ClusterProgram;
-import io.balsa.kv.tools.data.BackupProgram;
-import io.balsa.kv.tools.data.LogProgram;
+import io.balsa.kv.tools.data.StoreBackup;
+import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.testing.Ports;
+import io.balsa.tools.CommandLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -241,9 +242,9 @@ class CommandLineTest {
 
     @Test
     void shouldNotTalkAboutStartingNodesWhenACommandForFilesGetsAddresses() {
-        assertThat(run(LogProgram.commandLine(System.out, () -> 0), "who dir key --at a:1"))
+        assertThat(run(StoreLog.commandLine(System.out, () -> 0), "who dir key --at a:1"))
                 .isEqualTo(2);
-        assertThat(run(BackupProgram.commandLine(System.out), "recover dir --to file --at 2026-12-24T17:30:00Z"))
+        assertThat(run(StoreBackup.commandLine(System.out), "recover dir --to file --at 2026-12-24T17:30:00Z"))
                 .isEqualTo(2);
 
         assertThat(errors.toString().lines())

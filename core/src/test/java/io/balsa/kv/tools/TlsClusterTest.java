@@ -18,6 +18,7 @@ import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,7 +2,6 @@ package io.balsa.network.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
 import io.balsa.network.NetworkCounter;
@@ -13,6 +12,7 @@ import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

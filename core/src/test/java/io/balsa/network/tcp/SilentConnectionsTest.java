@@ -2,11 +2,11 @@ package io.balsa.network.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.NetworkCounter;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.TestAuthority;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.balsa.etcd.flags;
 
-import io.balsa.kv.tools.SettingsFile;
+import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

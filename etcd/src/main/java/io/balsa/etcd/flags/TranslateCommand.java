@@ -1,7 +1,7 @@
 package io.balsa.etcd.flags;
 
 import io.balsa.disk.PathText;
-import io.balsa.kv.tools.CommandLines;
+import io.balsa.tools.CommandLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.balsa.etcd.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.tools.CommandLines;
-import io.balsa.kv.tools.SettingsFile;
 import io.balsa.kv.tools.server.ServerProgram;
+import io.balsa.tools.CommandLines;
+import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,12 +1,12 @@
 package io.balsa.kv.tools.cluster;
 
 import io.balsa.client.ClientException;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.ClusterSurvey;
 import io.balsa.kv.tools.nodes.NodeProcess;
+import io.balsa.tools.ClusterException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,14 +23,14 @@ import java.util.List;
  */
 final class ClusterGrowth {
     private final Duration startTimeout;
-    private final UserOption user;
+    private final StoreUser user;
     private final PrintStream out;
 
     /**
      * @param startTimeout time limit for a node to answer, and for the cluster to elect a leader
      * @param user the user who adds the node
      */
-    ClusterGrowth(final Duration startTimeout, final UserOption user, final PrintStream out) {
+    ClusterGrowth(final Duration startTimeout, final StoreUser user, final PrintStream out) {
         this.startTimeout = startTimeout;
         this.user = user;
         this.out = out;

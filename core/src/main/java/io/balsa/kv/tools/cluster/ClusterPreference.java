@@ -2,7 +2,7 @@ package io.balsa.kv.tools.cluster;
 
 import io.balsa.client.StatusReport;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.ClusterSurvey;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param startTimeout time limit for a node to answer, and for the cluster to elect a leader
  */
-record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out) {
+record ClusterPreference(Duration startTimeout, StoreUser user, PrintStream out) {
     private static final String KEY = "leader.preferred";
     private static final int NO_NODE = 0;
 

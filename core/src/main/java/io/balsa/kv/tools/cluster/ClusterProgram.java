@@ -1,10 +1,9 @@
 package io.balsa.kv.tools.cluster;
 
 import io.balsa.codec.ClientFrame;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreErrors;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.keys.HistoryCommand;
 import io.balsa.kv.tools.keys.KeyCommands;
 import io.balsa.kv.tools.keys.LeaseCommand;
@@ -23,6 +22,10 @@ import io.balsa.kv.tools.nodes.ClusterSurvey;
 import io.balsa.kv.tools.nodes.JoinedNode;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.kv.tools.nodes.NodesElsewhere;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.CommandLines;
+import io.balsa.tools.hosts.HostTables;
+import io.balsa.tools.hosts.HostsCommand;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -80,7 +83,7 @@ public final class ClusterProgram {
     private @Nullable Integer groupId;
 
     @Mixin
-    private final UserOption user = new UserOption();
+    private final StoreUser user = new StoreUser();
 
     private ClusterProgram(final PrintStream out) {
         this.out = out;
@@ -116,7 +119,8 @@ public final class ClusterProgram {
         final List<Object> named = all.stream()
                 .filter(each -> arguments.length > 0 && nameOf(each).equals(arguments[0]))
                 .toList();
-        final CommandLine commandLine = CommandLines.of(command, (named.isEmpty() ? all : named).toArray());
+        final CommandLine commandLine =
+                StoreErrors.reportedBy(CommandLines.of(command, (named.isEmpty() ? all : named).toArray()));
         // Options after the lock's name belong to the program that runs while the lock is held.
         Optional.ofNullable(commandLine.getSubcommands().get("lock")).ifPresent(lock -> lock.setStopAtPositional(true));
         return commandLine;

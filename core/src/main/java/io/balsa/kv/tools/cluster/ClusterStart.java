@@ -2,13 +2,14 @@ package io.balsa.kv.tools.cluster;
 
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.tools.ClusterEtcd;
-import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.nodes.ClusterLock;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.log.directory.StrayData;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,7 +125,7 @@ final class ClusterStart {
                     && node.isRunning()
                     && node.logTail(Integer.MAX_VALUE).stream().noneMatch(printed -> printed.startsWith(line))
                     && System.nanoTime() - deadlineNs < 0) {
-                NodeProcess.pause();
+                Polling.pause();
             }
         }
     }

@@ -4,11 +4,8 @@ import io.balsa.client.ClientException;
 import io.balsa.client.FreePorts;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.ClusterTls;
-import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterLock;
 import io.balsa.kv.tools.nodes.ClusterMembers;
@@ -24,6 +21,9 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.ClusterTls;
+import io.balsa.tools.CommandLines;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class JoinCommand implements Callable<Integer> {
     private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
 
     private final Supplier<Path> folder;
-    private final UserOption user;
+    private final StoreUser user;
     private final Duration startTimeout;
     private final PrintStream out;
 
@@ -101,8 +101,7 @@ final class JoinCommand implements Callable<Integer> {
     /** Information about the cluster, from the first member that answered. {@code address} is the address of that member. */
     private record Seed(String address, long clusterId, Collection<String> otherMembers) {}
 
-    JoinCommand(
-            final Supplier<Path> folder, final UserOption user, final Duration startTimeout, final PrintStream out) {
+    JoinCommand(final Supplier<Path> folder, final StoreUser user, final Duration startTimeout, final PrintStream out) {
         this.folder = folder;
         this.user = user;
         this.startTimeout = startTimeout;

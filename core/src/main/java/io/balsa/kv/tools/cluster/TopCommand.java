@@ -8,6 +8,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import io.balsa.kv.tools.nodes.ClusterSurvey;
+import io.balsa.tools.hosts.HostTables;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.balsa.kv.tools.cluster;
 
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
-import io.balsa.kv.tools.TextTable;
 import io.balsa.monitoring.TimeDistribution;
+import io.balsa.tools.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,25 +8,21 @@ import io.balsa.disk.Disk;
 import io.balsa.kv.EtcdFormats;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.store.RevisionStore;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.data.ImportedBackup;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 
 /**
  * A snapshot of etcd, or the database file of one of its members, loaded into a store. The store is outside the heap, as on a node.
  *
  * <p>Threading: one owner, which must close this object.
  */
-final class EtcdBackup implements AutoCloseable {
-    static final String WARNING =
-            "note: if etcd has accepted writes after this file was saved, restore it with --bump-revision "
-                    + RevisionBump.ADVISED;
-
+final class EtcdBackup implements ImportedBackup {
     /** Identifies a database of etcd. It follows the header of the first page. */
     private static final int MAGIC = 0xED0C_DAED;
 
@@ -73,12 +69,13 @@ final class EtcdBackup implements AutoCloseable {
         }
     }
 
-    /** Writes a backup in Balsa's format. */
-    void write(final Path to) {
+    @Override
+    public void write(final Path to) {
         state.write(to);
     }
 
-    ObjectNode json() {
+    @Override
+    public ObjectNode json() {
         final RevisionStore content = store.parts().store;
         return JsonNodeFactory.instance
                 .objectNode()
@@ -90,12 +87,6 @@ final class EtcdBackup implements AutoCloseable {
                 .put("leases", content.leases().size())
                 .put("usersEnabled", store.callers().isEnabled())
                 .put("memoryBytes", content.usedBytes());
-    }
-
-    String description() {
-        return json().properties().stream()
-                .map(field -> field.getKey() + "=" + field.getValue().asText())
-                .collect(Collectors.joining(", "));
     }
 
     @Override

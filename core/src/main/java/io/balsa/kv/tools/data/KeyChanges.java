@@ -2,9 +2,11 @@ package io.balsa.kv.tools.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.codec.PrintableText;
 import io.balsa.kv.machine.KvAudit;
-import io.balsa.kv.protocol.KvText;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.tools.data.BundledService;
+import io.balsa.tools.data.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Locale;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one owner.
  */
-final class KeyChanges {
+final class KeyChanges implements BundledService.ChangePrinter {
     private static final String ROW = "%12s  %-24s  %-6s  %-16s  %-11s  %s";
 
     private final PrintStream out;
@@ -28,14 +30,8 @@ final class KeyChanges {
         this.asJson = asJson;
     }
 
-    /**
-     * Prints the changes. Returns a note if the log has no change of the key or may lack older changes; otherwise null.
-     *
-     * @param replay applies a log to a state machine, and returns the index of the snapshot at which the replay began
-     * @param setting name of the setting that decides how much of the log is kept
-     */
-    @Nullable
-    String print(final String key, final ToLongFunction<StateMachine> replay, final String setting) {
+    @Override
+    public @Nullable String print(final String key, final ToLongFunction<StateMachine> replay, final String setting) {
         final KvAudit audit = new KvAudit(key.getBytes(UTF_8), this::print);
         final long baseIndex = replay.applyAsLong(audit);
         if (baseIndex == 0) {
@@ -73,7 +69,7 @@ final class KeyChanges {
                             isCommand ? change.index() : "-",
                             time == null ? "-" : time,
                             kind,
-                            change.user().isEmpty() ? "-" : KvText.name(change.user()),
+                            change.user().isEmpty() ? "-" : PrintableText.name(change.user()),
                             proof,
                             change.request())
                     .stripTrailing());

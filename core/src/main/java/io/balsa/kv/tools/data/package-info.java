@@ -1,8 +1,6 @@
 /**
- * The programs of {@code scripts/log} and {@code scripts/backup}. {@code LogProgram} prints a {@code DataReport} of a data
- * directory, or its entries. {@code BackupProgram} copies a snapshot ({@code ClusterBackup}), creates a cluster from it ({@code
- * ClusterRestore}), and turns an archive into a backup of a chosen moment ({@code ArchiveRestore}). {@code LossList} lists what a
- * recovery after a disaster may lose.
+ * Runs {@code scripts/log} and {@code scripts/backup} of {@code io.balsa.tools.data} with the store: {@code StoreService} reads its
+ * commands, its history and the files of etcd.
  */
 @NullMarked
 package io.balsa.kv.tools.data;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvEntry;
 import io.balsa.kv.KvWrite;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.CommandLines;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.CommandLines;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;

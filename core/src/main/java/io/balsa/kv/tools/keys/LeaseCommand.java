@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvTxn;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvLock;
 import io.balsa.kv.KvRecord;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.balsa.kv.tools.keys;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.KvClient;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import java.time.Duration;
 import java.util.function.Function;
@@ -14,10 +14,10 @@ public final class StoreClients {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final Function<@Nullable String, ClusterMembers> clusters;
-    private final UserOption user;
+    private final StoreUser user;
 
     /** @param clusters finds a cluster by the addresses of its nodes; for null addresses, it finds the cluster on this machine */
-    public StoreClients(final Function<@Nullable String, ClusterMembers> clusters, final UserOption user) {
+    public StoreClients(final Function<@Nullable String, ClusterMembers> clusters, final StoreUser user) {
         this.clusters = clusters;
         this.user = user;
     }

@@ -7,7 +7,7 @@ import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResult;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
-import io.balsa.kv.tools.CommandLines;
+import io.balsa.tools.CommandLines;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -5,7 +5,7 @@ import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.balsa.kv.tools.nodes;
 
 import io.balsa.disk.OwnerOnly;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.balsa.disk.DiskLock;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.OwnerOnly;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Path;
 

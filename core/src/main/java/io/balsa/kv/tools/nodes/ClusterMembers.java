@@ -11,8 +11,9 @@ import io.balsa.client.StatusReport;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.client.NodeRole;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ public final class ClusterMembers {
     private final String addresses;
     private final long clusterId;
     private final int groupId;
-    private final UserOption user;
+    private final StoreUser user;
     private final PrintStream out;
 
     /**
@@ -48,7 +49,7 @@ public final class ClusterMembers {
      * @param clusterId required cluster id of the nodes, 0 for any
      * @param user the user who requests the changes
      */
-    public ClusterMembers(final String addresses, final long clusterId, final UserOption user, final PrintStream out) {
+    public ClusterMembers(final String addresses, final long clusterId, final StoreUser user, final PrintStream out) {
         this(addresses, clusterId, ClientFrame.NO_GROUP, user, out);
     }
 
@@ -57,7 +58,7 @@ public final class ClusterMembers {
             final String addresses,
             final long clusterId,
             final int groupId,
-            final UserOption user,
+            final StoreUser user,
             final PrintStream out) {
         this.groupId = groupId;
         this.addresses = addresses;
@@ -214,7 +215,7 @@ public final class ClusterMembers {
                         + index
                         + (report.leaderId() == 0 ? "; it has no connection with the leader, see its log" : ""));
             }
-            NodeProcess.pause();
+            Polling.pause();
             report = statusOf(address);
         }
         return report;

@@ -3,12 +3,12 @@ package io.balsa.kv.tools.nodes;
 import io.balsa.client.FreePorts;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.kv.tools.ClusterEtcd;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.ClusterTls;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.PropertyFiles;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.ClusterTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   FOLDER/cluster.properties   cluster id, current and initial members, id of the joining node, monitoring ports
- *   FOLDER/tls/                 see {@link io.balsa.kv.tools.TestAuthority}; missing if connections are plain
+ *   FOLDER/tls/                 see {@link io.balsa.tools.TestAuthority}; missing if connections are plain
  *   FOLDER/etcd.properties      see {@link ClusterEtcd}; missing if the nodes do not serve clients of etcd
  *   FOLDER/node-1/              see {@link NodeProcess}
  *   FOLDER/node-2/
@@ -182,7 +182,7 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(nodeId, members, monitoringPorts, profile());
     }
 
-    /** Turns on TLS for the next start, with certificates from a {@link io.balsa.kv.tools.TestAuthority}. All nodes must be stopped. */
+    /** Turns on TLS for the next start, with certificates from a {@link io.balsa.tools.TestAuthority}. All nodes must be stopped. */
     public ClusterProcesses withTls() {
         ClusterTls.create(folder());
         return with(joiningId, members(), monitoringPorts, profile());

@@ -4,7 +4,8 @@ import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ record NodeAnswers(long clusterId) {
                                 node)
                         + System.lineSeparator() + "wait longer, or check that the node is reachable at this address");
             }
-            NodeProcess.pause();
+            Polling.pause();
         }
     }
 
@@ -67,7 +68,7 @@ record NodeAnswers(long clusterId) {
                                 + awaited.stream().map(this::describeAnswer).toList(),
                         awaited.get(0)));
             }
-            NodeProcess.pause();
+            Polling.pause();
         }
     }
 

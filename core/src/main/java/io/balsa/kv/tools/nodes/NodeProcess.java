@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.disk.OwnerOnly;
 import io.balsa.kv.KvServer;
-import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.PropertyFiles;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
@@ -47,7 +47,6 @@ import java.util.jar.Manifest;
  */
 public final class NodeProcess {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
-    private static final long POLL_MS = 20;
     private static final String JAR = "balsa.jar";
     private static final String JVM_ARGUMENTS = "jvm.args";
     /**
@@ -205,7 +204,7 @@ public final class NodeProcess {
             if (System.nanoTime() - deadlineNs >= 0) {
                 return false;
             }
-            pause();
+            Polling.pause();
         }
         return true;
     }
@@ -220,15 +219,6 @@ public final class NodeProcess {
             return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
         } catch (final IOException e) {
             return List.of("(the log cannot be read: " + e + ")");
-        }
-    }
-
-    public static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted", e);
         }
     }
 

@@ -2,7 +2,7 @@ package io.balsa.kv.tools.nodes;
 
 import io.balsa.client.StatusReport;
 import io.balsa.disk.PathText;
-import io.balsa.kv.tools.ClusterException;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,16 +6,17 @@ import io.balsa.kv.KvGateways;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvResponseLayout;
-import io.balsa.kv.tools.ClusterException;
-import io.balsa.kv.tools.CommandLines;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.kv.tools.SettingsFile;
+import io.balsa.kv.tools.StoreErrors;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.CommandLines;
+import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     public static CommandLine commandLine() {
-        final CommandLine commandLine = CommandLines.of(new ServerProgram());
+        final CommandLine commandLine = StoreErrors.reportedBy(CommandLines.of(new ServerProgram()));
         commandLine.getCommandSpec().usageMessage().footerHeading("%nSettings, with their defaults:%n");
         commandLine.getCommandSpec().usageMessage().footer(settingsHelp());
         return commandLine;

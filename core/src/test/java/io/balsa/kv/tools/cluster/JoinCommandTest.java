@@ -9,7 +9,7 @@ import io.balsa.client.ClusterChange;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.InProcessNodes;
-import io.balsa.kv.tools.UserOption;
+import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import io.balsa.kv.tools.nodes.NodeProcess;
@@ -99,7 +99,7 @@ class JoinCommandTest {
     @Test
     void shouldNotCountALearnerAsAFullNodeBesideAWitness(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
-            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new UserOption(), System.out);
+            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new StoreUser(), System.out);
             members.remove(2);
             ClusterChange.send(members.clientConfig().build(), ClusterOperation.ADD_LEARNER, 2);
 
@@ -111,7 +111,7 @@ class JoinCommandTest {
     @Test
     void shouldFindRoomForAWitnessWithoutWritingToTheLog(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
-            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new UserOption(), System.out);
+            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new StoreUser(), System.out);
             Spin.until(() -> nodes.node(1).status().commitIndex() > 0);
 
             // The cluster may add entries for other reasons, but not each time.
@@ -128,7 +128,7 @@ class JoinCommandTest {
     }
 
     private static Properties settings(final Path folder, final String... options) {
-        final JoinCommand command = new JoinCommand(() -> folder, new UserOption(), Duration.ZERO, System.out);
+        final JoinCommand command = new JoinCommand(() -> folder, new StoreUser(), Duration.ZERO, System.out);
         return CommandLine.populateCommand(command, options).givenSettings();
     }
 

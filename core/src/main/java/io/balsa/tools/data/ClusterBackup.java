@@ -1,0 +1,258 @@
+package io.balsa.tools.data;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.RequestRejectedException;
+import io.balsa.client.SnapshotPromise;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import io.balsa.codec.sbe.client.NodeRole;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.DirectoryInspector;
+import io.balsa.log.directory.HostLayout;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
+import io.balsa.tools.UserOption;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started.
+ *
+ * <p>One node writes a snapshot. Nodes on this machine are preferred, and followers are preferred to the leader. The file is copied from
+ * the node's data directory, or over its client port if the node is on another machine. The cluster keeps serving its clients.
+ *
+ * <p>Threading: one owner; blocks.
+ */
+final class ClusterBackup {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    private static final long TELL_INTERVAL_NS = 2_000_000_000L;
+    private static final long LEADER_TIMEOUT_NS = 30_000_000_000L;
+
+    private final Disk disk;
+    private final UserOption user;
+    private final PrintWriter err;
+    private final @Nullable Integer groupId;
+    private final UnaryOperator<SnapshotHead> headOfCopy;
+
+    /**
+     * @param user the user who requests the snapshot
+     * @param groupId the group on hosts with many groups, otherwise null
+     */
+    ClusterBackup(
+            final Disk disk,
+            final UserOption user,
+            final PrintWriter err,
+            final @Nullable Integer groupId,
+            final UnaryOperator<SnapshotHead> headOfCopy) {
+        this.headOfCopy = headOfCopy;
+        this.groupId = groupId;
+        this.disk = disk;
+        this.user = user;
+        this.err = err;
+    }
+
+    /**
+     * Creates the backup.
+     *
+     * @param addresses client addresses of the nodes, as {@code host:port,host:port}
+     * @param clusterId required cluster id of the nodes, 0 for any
+     * @param to the backup file to create; must not exist
+     * @param timeout time limit for each of two steps: the node gets the commit index from the leader, and then it writes its snapshot
+     * @throws ClusterException when no node answers, or the node cannot write a snapshot in time
+     */
+    SnapshotFile create(final String addresses, final long clusterId, final Path to, final Duration timeout) {
+        final ClientConfig.Builder config =
+                ClientConfig.builder().members(addresses).clusterId(clusterId);
+        final byte[] credentials = user.credentials((groupId == null ? config : config.group(groupId)).build());
+        final SnapshotPromise promise =
+                askForSnapshot(nodes(addresses.split(",", -1), clusterId), clusterId, credentials, timeout);
+        final StatusReport status;
+        try (StatusProbe probe = probe(promise.address(), clusterId, credentials)) {
+            status = await(probe, promise, timeout);
+        }
+        final Path local = localDirectory(status);
+        final SnapshotFile copy = local != null
+                ? copyNewest(local, to)
+                : SnapshotCopy.copy(
+                        disk,
+                        SnapshotReader.of(
+                                disk,
+                                new RemoteFile(
+                                        promise.address(),
+                                        probe(promise.address(), clusterId, credentials),
+                                        status.snapshotIndex())),
+                        to,
+                        headOfCopy,
+                        progress());
+        if (copy.head().index() < promise.index()) {
+            throw new ClusterException("the newest snapshot in the node's directory is older than the snapshot"
+                    + " that the node reported: dir="
+                    + status.dataDirectory() + ", expected index=" + promise.index() + " or later, found index="
+                    + copy.head().index() + ", backup=" + to + "; do not rely on this backup");
+        }
+        return copy;
+    }
+
+    private StatusProbe probe(final String address, final long clusterId, final byte[] credentials) {
+        final StatusProbe probe = StatusProbe.of(address, clusterId);
+        probe.credentials(credentials);
+        if (groupId != null) {
+            probe.group(groupId);
+        }
+        return probe;
+    }
+
+    private StatusReport await(final StatusProbe probe, final SnapshotPromise promise, final Duration timeout) {
+        final long startNs = System.nanoTime();
+        long toldNs = startNs;
+        while (true) {
+            final StatusReport status = probe.ask(PROBE_TIMEOUT);
+            if (status.snapshotIndex() >= promise.index()) {
+                return status;
+            }
+            if (status.failedSnapshotIndex() >= promise.index()) {
+                throw new ClusterException("the node could not write its snapshot: node=" + promise.nodeId()
+                        + ", address=" + promise.address() + ", index=" + status.failedSnapshotIndex()
+                        + "; the node's log shows the cause, such as a full disk; fix the cause and try again");
+            }
+            final long nowNs = System.nanoTime();
+            if (nowNs - startNs >= timeout.toNanos()) {
+                throw new ClusterException("no snapshot within " + timeout.toSeconds() + " s: node="
+                        + promise.nodeId() + ", address=" + promise.address() + ", expected index=" + promise.index()
+                        + " or later, found index=" + status.snapshotIndex()
+                        + "; raise --timeout");
+            }
+            if (nowNs - toldNs >= TELL_INTERVAL_NS) {
+                toldNs = nowNs;
+                err.println("node " + promise.nodeId() + " is writing a snapshot of index " + promise.index()
+                        + " or later, " + (nowNs - startNs) / 1_000_000_000L + " s ...");
+            }
+            Polling.pause();
+        }
+    }
+
+    /**
+     * Returns the nodes to ask, best first. If there are nodes on this machine, returns only those. Followers come before the leader,
+     * because a snapshot on a follower does not slow down clients.
+     */
+    private Deque<SnapshotPromise> nodes(final String[] addresses, final long clusterId) {
+        final Deque<SnapshotPromise> here = new ArrayDeque<>();
+        final Deque<SnapshotPromise> elsewhere = new ArrayDeque<>();
+        final List<String> problems = new ArrayList<>();
+        for (final String address : addresses) {
+            final StatusProbe probe = probe(address, clusterId, new byte[0]);
+            try (probe) {
+                final StatusReport status = probe.ask(PROBE_TIMEOUT);
+                final SnapshotPromise node = new SnapshotPromise(address, status.nodeId(), 0);
+                final Deque<SnapshotPromise> nodes = localDirectory(status) != null ? here : elsewhere;
+                if (status.isWitness()) {
+                    problems.add("the node is a witness, which stores no data: address=" + address);
+                } else if (status.role() == NodeRole.LEADER) {
+                    nodes.addLast(node);
+                } else {
+                    nodes.addFirst(node);
+                }
+            } catch (final ClientException e) {
+                problems.add(e.getMessage());
+            }
+            if (groupId == null && probe.hasGroups()) {
+                throw new IllegalArgumentException(
+                        "the host has many groups: address=" + address + "; add --group ID or --all-groups");
+            }
+        }
+        if (here.isEmpty() && elsewhere.isEmpty()) {
+            throw new ClusterException("no node answers: " + String.join("; ", problems)
+                    + "; give the client address of a running node with --at");
+        }
+        return here.isEmpty() ? elsewhere : here;
+    }
+
+    /**
+     * Returns the directory of a replica if it is on this machine, otherwise null. Checks the cluster id and node id in the directory,
+     * because a different node on this machine may use the same path.
+     */
+    private @Nullable Path localDirectory(final StatusReport status) {
+        final Path directory = Path.of(status.dataDirectory());
+        if (!Files.isDirectory(directory)) {
+            return null;
+        }
+        try {
+            final StorageIdentity found = groupId == null
+                    ? DirectoryInspector.identityOf(disk, directory)
+                    : HostLayout.read(disk, directory).identity();
+            if (found.clusterId() != status.clusterId() || found.nodeId() != status.nodeId()) {
+                return null;
+            }
+            return groupId == null
+                    ? directory
+                    : HostLayout.read(disk, directory).directoryOf(groupId);
+        } catch (final StorageException e) {
+            // The cluster id and node id cannot be read, so do not treat this directory as the node's.
+            return null;
+        }
+    }
+
+    /**
+     * Asks one node after the other for a snapshot, until one accepts. The request fails on a follower that cannot get the commit index
+     * from its leader.
+     */
+    private SnapshotPromise askForSnapshot(
+            final Deque<SnapshotPromise> nodes,
+            final long clusterId,
+            final byte[] credentials,
+            final Duration timeout) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            final SnapshotPromise node = nodes.removeFirst();
+            nodes.addLast(node);
+            try (StatusProbe probe = probe(node.address(), clusterId, credentials)) {
+                return new SnapshotPromise(node.address(), node.nodeId(), probe.askForSnapshot(timeout));
+            } catch (final RequestRejectedException e) {
+                throw e;
+            } catch (final ClientException e) {
+                if (System.nanoTime() - startNs >= LEADER_TIMEOUT_NS) {
+                    throw e;
+                }
+                // Wait and retry: the cluster may have no leader for a moment, for example during an election.
+                Polling.pause();
+            }
+        }
+    }
+
+    private SnapshotFile copyNewest(final Path directory, final Path to) {
+        while (true) {
+            final Path newest = SnapshotCopy.newest(disk, directory);
+            if (newest == null) {
+                throw new ClusterException("no snapshot in the node's directory: dir=" + directory);
+            }
+            try {
+                return SnapshotCopy.copy(disk, SnapshotReader.open(disk, newest), to, headOfCopy, progress());
+            } catch (final StorageException e) {
+                if (disk.exists(newest)) {
+                    throw e;
+                }
+                // Retry: the node replaced the snapshot with a newer one before this process could open the file.
+            }
+        }
+    }
+
+    private ReadingProgress progress() {
+        return new ReadingProgress(err, SystemNanoClock.INSTANCE);
+    }
+}

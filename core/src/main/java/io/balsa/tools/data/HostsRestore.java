@@ -1,0 +1,158 @@
+package io.balsa.tools.data;
+
+import io.balsa.codec.RestoreTag;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.HostLayout;
+import io.balsa.log.format.LogConfig;
+import io.balsa.log.shared.GroupSummary;
+import io.balsa.log.shared.LogBuilder;
+import io.balsa.node.NodeRestore;
+import io.balsa.node.NodeSetting;
+import io.balsa.snapshot.BackupDigest;
+import io.balsa.snapshot.SnapshotCopy;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Creates the data directories of new hosts from a {@link GroupSet}. {@link NodeRestore} explains why all of them appear at once. */
+final class HostsRestore {
+    private static final int DEFAULT_REPLICAS = 3;
+    private static final int MOST_HOSTS = 1_000;
+
+    @Option(
+            names = "--group",
+            paramLabel = "ID",
+            description = "Create hosts that have a backup file as the group with this id.")
+    private @Nullable Integer groupId;
+
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Voters of each restored group; default: 3, or all hosts if fewer.")
+    private @Nullable Integer replicas;
+
+    @Option(
+            names = "--loops",
+            paramLabel = "N",
+            description = "The setting host.loops of the restored hosts; default: 1.")
+    private int loopCount = 1;
+
+    boolean isWanted(final Path source) {
+        return groupId != null || replicas != null || loopCount != 1 || GroupSet.isAt(source);
+    }
+
+    /** Returns the verified groups to restore. */
+    GroupSet read(final Disk disk, final Path source, final PrintWriter err) {
+        if (groupId == null && GroupSet.isAt(source)) {
+            return GroupSet.verify(disk, source, err);
+        }
+        if (groupId == null || groupId < 0) {
+            throw new IllegalArgumentException(
+                    "the group needs an id: source=" + source + "; add --group with 0 or more");
+        }
+        if (GroupSet.isAt(source)) {
+            return GroupSet.verifyOne(disk, source, groupId, err);
+        }
+        return new GroupSet(new TreeMap<>(Map.of(
+                groupId, ClusterRestore.verify(disk, source, new ReadingProgress(err, SystemNanoClock.INSTANCE)))));
+    }
+
+    /** Creates {@code host-1}, {@code host-2} and so on in a new or empty folder. */
+    void restore(
+            final Disk disk,
+            final GroupSet set,
+            final Path to,
+            final long clusterId,
+            final int hostCount,
+            final PrintWriter err) {
+        final int voters = Objects.requireNonNullElse(replicas, Math.min(DEFAULT_REPLICAS, hostCount));
+        require("--nodes", hostCount, MOST_HOSTS);
+        require("--replicas", voters, Math.min(hostCount, Membership.MAX_MEMBERS));
+        NodeSetting.HOST_LOOPS.check(loopCount);
+        set.files().values().forEach(file -> NodeRestore.requireNewCluster(file, clusterId));
+        final RestoreFolder target = new RestoreFolder(disk, to);
+        final LongConsumer progress = new ReadingProgress(err, SystemNanoClock.INSTANCE);
+        final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters);
+        set.files().forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
+        final long digest = all.toOrigin();
+        final SortedMap<Integer, GroupSummary> groups = new TreeMap<>();
+        set.files().forEach((id, file) -> {
+            final long origin = new BackupDigest().add(digest, id).toOrigin();
+            final int first = groups.size() * voters;
+            final int[] members = IntStream.range(first, first + voters)
+                    .map(seat -> seat % hostCount + 1)
+                    .sorted()
+                    .toArray();
+            groups.put(
+                    id,
+                    GroupSummary.restored(
+                            id,
+                            members,
+                            origin,
+                            file.head().index(),
+                            file.head().term()));
+        });
+        target.fill(folder -> {
+            final List<HostLayout> hosts = new ArrayList<>();
+            for (int hostId = 1; hostId <= hostCount; hostId++) {
+                final StorageIdentity identity = new StorageIdentity(
+                        clusterId, hostId, RestoreTag.incarnation(digest, hostId, new SecureRandom().nextLong()));
+                hosts.add(new HostLayout(disk, folder.resolve("host-" + hostId), identity, false, loopCount));
+                writeLogs(hosts.get(hostId - 1), groups.values());
+            }
+            GroupSteps.run(groups.keySet(), err, id -> {
+                final int[] members = Objects.requireNonNull(groups.get(id)).firstMembers();
+                final Path backup = Objects.requireNonNull(set.files().get(id)).path();
+                for (final int hostId : members) {
+                    final HostLayout host = hosts.get(hostId - 1);
+                    SnapshotCopy.adopt(
+                            disk,
+                            backup,
+                            host.directoryOf(id),
+                            host.identity(),
+                            Membership.ofVoters(members),
+                            bytes -> {});
+                }
+            });
+        });
+    }
+
+    private void writeLogs(final HostLayout host, final Collection<GroupSummary> groups) throws IOException {
+        for (int loop = 0; loop < loopCount; loop++) {
+            try (LogBuilder builder = new LogBuilder(host, loop, host.logOf(loop), LogConfig.defaults())) {
+                for (final GroupSummary group : groups) {
+                    if (group.id() % loopCount == loop
+                            && Arrays.binarySearch(
+                                            group.firstMembers(),
+                                            host.identity().nodeId())
+                                    >= 0) {
+                        builder.add(group);
+                    }
+                }
+            }
+        }
+        host.write(true);
+    }
+
+    private static void require(final String option, final int value, final int most) {
+        if (value < 1 || value > most) {
+            throw new IllegalArgumentException("out of range: " + option + "=" + value + "; use 1 to " + most);
+        }
+    }
+}

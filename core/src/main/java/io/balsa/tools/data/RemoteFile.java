@@ -1,0 +1,92 @@
+package io.balsa.tools.data;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.SnapshotPiece;
+import io.balsa.client.StatusProbe;
+import io.balsa.disk.ReadOnlyFile;
+import io.balsa.tools.ClusterException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot file of a node on another machine, read through the node's client port.
+ *
+ * <p>The node sends one piece at a time. This class keeps only the last piece, because callers read the file from start to end.
+ *
+ * <p>Threading: one owner; blocks.
+ */
+final class RemoteFile implements ReadOnlyFile {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final StatusProbe node;
+    private final String address;
+    private final long index;
+    private @Nullable SnapshotPiece piece;
+    private long pieceOffset;
+
+    /**
+     * Creates a reader for the file.
+     *
+     * @param address client address of the node
+     * @param node a probe with the credentials to read snapshots; it is closed with this file
+     * @param index log index of the snapshot
+     */
+    RemoteFile(final String address, final StatusProbe node, final long index) {
+        this.address = address;
+        this.index = index;
+        this.node = node;
+    }
+
+    @Override
+    public Path path() {
+        return Path.of("snapshot-" + index + "-of-" + address);
+    }
+
+    @Override
+    public long size() {
+        return pieceAt(0).fileLength();
+    }
+
+    @Override
+    public void read(final long position, final ByteBuffer destination) throws IOException {
+        long next = position;
+        while (destination.hasRemaining()) {
+            final ByteBuffer bytes = pieceAt(next).bytes();
+            final int from = (int) (next - pieceOffset);
+            final int length = Math.min(bytes.limit() - from, destination.remaining());
+            if (length <= 0) {
+                throw new IOException("the file ends too early: file=" + path() + ", offset=" + next);
+            }
+            destination.put(bytes.slice(from, length));
+            next += length;
+        }
+    }
+
+    private SnapshotPiece pieceAt(final long position) {
+        final SnapshotPiece present = piece;
+        if (present != null
+                && position >= pieceOffset
+                && position < pieceOffset + present.bytes().limit()) {
+            return present;
+        }
+        try {
+            final SnapshotPiece found = node.readSnapshot(index, position, TIMEOUT);
+            piece = found;
+            pieceOffset = position;
+            return found;
+        } catch (final ClientException e) {
+            // Do not throw an IOException: the caller would wrongly report that the file is damaged.
+            throw new ClusterException("the node's snapshot cannot be copied over the network: " + e.getMessage()
+                    + "; try again, or run this command on the node's machine."
+                    + " On that machine, the command also works if the node runs an older release");
+        }
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

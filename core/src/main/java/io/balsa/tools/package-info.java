@@ -1,0 +1,15 @@
+/**
+ * The commands that serve every state machine. This package has what all programs share: options, errors and exit codes
+ * ({@code CommandLines}), files with settings, and certificates.
+ *
+ * <pre>
+ *   data/      scripts/log and scripts/backup
+ *   hosts/     scripts/cluster hosts
+ * </pre>
+ *
+ * <p>These packages do not depend on the key-value store. {@code io.balsa.kv.tools} assembles the programs that the scripts run.
+ */
+@NullMarked
+package io.balsa.tools;
+
+import org.jspecify.annotations.NullMarked;

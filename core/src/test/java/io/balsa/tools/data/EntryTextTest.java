@@ -1,0 +1,51 @@
+package io.balsa.tools.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.codec.EntryType;
+import io.balsa.codec.sbe.entry.CommandEntryEncoder;
+import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
+import io.balsa.codec.sbe.entry.VersionEntryEncoder;
+import io.balsa.kv.KvHarness;
+import io.balsa.kv.protocol.KvRequestEncoder;
+import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.tools.data.StoreService;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+class EntryTextTest {
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[256]);
+    private final EntryText text = new EntryText(new StoreService());
+
+    @Test
+    void shouldNameTheVersionThatAnEntryActivates() {
+        final int length = new VersionEntryEncoder()
+                .wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder())
+                .commandVersion(3)
+                .limit();
+
+        assertThat(text.describe(EntryType.VERSION, payload, 0, length)).isEqualTo("commandVersion=3");
+        assertThat(text.describe(EntryType.VERSION, payload, 0, length - 1)).startsWith("0x");
+    }
+
+    @Test
+    void shouldSayUnderWhichConditionAKeyIsDeleted() {
+        assertThat(command(KvRequestLayout.DELETE_IF_VERSION, 7, "")).endsWith(" DELETE \"lock\" version=7");
+        assertThat(command(KvRequestLayout.DELETE_IF_VALUE, 0, "me")).endsWith(" DELETE \"lock\" value=\"me\"");
+    }
+
+    private String command(final int operation, final long argument, final String value) {
+        final int head = new CommandEntryEncoder()
+                .wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder())
+                .sessionId(1)
+                .sequence(2)
+                .ackedSequence(1)
+                .limit();
+        final DirectBuffer key = KvHarness.bytes("lock");
+        final DirectBuffer valueBytes = KvHarness.bytes(value);
+        final int length = KvRequestEncoder.encode(
+                payload, head, operation, argument, key, 0, key.capacity(), valueBytes, 0, valueBytes.capacity());
+        return text.describe(EntryType.COMMAND, payload, 0, head + length);
+    }
+}

@@ -1,0 +1,107 @@
+package io.balsa.tools.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import io.balsa.disk.FileDisk;
+import io.balsa.testing.Thorough;
+import io.balsa.tools.ClusterException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostsBackupTest {
+    private static final String SHA_OF_NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+
+    @TempDir
+    Path root;
+
+    private final Queue<Integer> copied = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger surveyCount = new AtomicInteger();
+    private final AtomicInteger failuresLeft = new AtomicInteger();
+    private IntFunction<List<Integer>> children = id -> List.of();
+
+    /** Group 4 splits off after the copy of its parent, and group 9 was deleted. */
+    @Test
+    void shouldAddTheChildrenThatTheFilesListAndCopyTheFirstGroupLast() {
+        children = id -> id == 1 || id == 2 ? List.of(9, id + 1) : List.of();
+
+        create(() -> survey(copied.isEmpty() ? 2 : 5, 0));
+
+        assertThat(copied).hasSize(5).endsWith(2, 3, 0);
+        assertThat(root.resolve("all/groups.txt"))
+                .content()
+                .isEqualTo("0 #\n1 #\n2 #\n3 #\nend\n".replace("#", SHA_OF_NOTHING));
+    }
+
+    @Test
+    void shouldCopyTheParentAgainWhenTheOnlyHostWithItsChildHasGone() {
+        children = id -> id == 0 ? List.of(1) : List.of();
+        final HostSurvey first = new HostSurvey(
+                List.of(survey(1, 0).hosts().get(1), new HostStatus(2, "two", 0, 0, 0, List.of())), List.of());
+
+        create(() -> copied.isEmpty() ? first : survey(Math.min(2, copied.size()), 1));
+
+        assertThat(copied).containsExactly(0, 0, 1, 0);
+    }
+
+    @Thorough
+    @Test
+    void shouldWriteNothingIfGroupsMayBeMissing() {
+        children = id -> List.of(id + 1);
+        assertThatThrownBy(() -> create(() -> survey(surveyCount.incrementAndGet(), 0)))
+                .hasMessageContaining("pause splits");
+        assertThatThrownBy(() -> create(() -> survey(1, 3))).hasMessageContaining("do not answer");
+
+        assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldRepeatOnlyTheCopyThatHasFailed() {
+        failuresLeft.set(5);
+        assertThatThrownBy(() -> create(() -> survey(1, 0))).hasMessage("group 0: no answer");
+
+        create(() -> survey(3, 0));
+
+        assertThat(copied).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    private List<Integer> copy(final int groupId, final String addresses, final Path file) {
+        if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
+            throw new ClusterException("no answer");
+        }
+        assertThatCode(() -> Files.createFile(file)).doesNotThrowAnyException();
+        copied.add(groupId);
+        return children.apply(groupId);
+    }
+
+    private void create(final Supplier<HostSurvey> hosts) {
+        new HostsBackup(new FileDisk(), hosts, this::copy, new PrintWriter(Writer.nullWriter()))
+                .create(root.resolve("all"));
+    }
+
+    private static HostSurvey survey(final int groupCount, final int silentCount) {
+        final List<Integer> voters = List.of(1, 2, 3);
+        final List<ReplicaReport> replicas = IntStream.range(0, groupCount)
+                .mapToObj(id -> new ReplicaReport(id, 1, 1, 1, 1, 1, 1, voters, List.of(), false, voters, ""))
+                .toList();
+        return new HostSurvey(
+                List.of(new HostStatus(1, "one", 0, 0, 0, replicas)),
+                Stream.generate(() -> "silent").limit(silentCount).toList());
+    }
+}
