@@ -174,7 +174,7 @@ final class SnapshotKeeper {
 
     private void take() {
         final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
-        apply.beginSnapshot(policy.isWitness() ? head.withoutState() : head, this::onBegun);
+        apply.snapshots().beginSnapshot(policy.isWitness() ? head.withoutState() : head, this::onBegun);
     }
 
     private void onBegun(final @Nullable AppliedSnapshot taken) {

@@ -83,7 +83,7 @@ public final class SnapshotRequests {
 
     /** Returns whether the snapshot thread has read a part for a client. */
     boolean isPending() {
-        return reads != null && reads.isPending() && apply.administrators().isPossible();
+        return reads != null && reads.isPending() && apply.state().administrators().isPossible();
     }
 
     /** Returns whether a request for a snapshot has no answer yet. */
@@ -129,7 +129,7 @@ public final class SnapshotRequests {
 
     /** Answers all requests that are ready. Returns their number. */
     int doWork() {
-        int count = reads != null && reads.isPending() ? reads.answer(apply.administrators()) : 0;
+        int count = reads != null && reads.isPending() ? reads.answer(apply.state().administrators()) : 0;
         if (pending != null) {
             final long index = apply.appliedIndex();
             while (pending.next(index) && answer(pending, index)) {
@@ -153,7 +153,7 @@ public final class SnapshotRequests {
             return egress.offerReply(
                     request.connectionId(), request.correlationId(), ResponseStatus.NOT_LEADER.code(), EMPTY, 0, 0);
         }
-        final AdministratorCheck administrators = apply.administrators();
+        final AdministratorCheck administrators = apply.state().administrators();
         if (!administrators.isPossible()) {
             return false;
         }
