@@ -40,7 +40,7 @@ final class ClockImage implements AutoCloseable {
     private final TimerBuckets timers;
     private final int timerCount;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);
+    private final UnsafeBuffer buffer;
     private int written = -1;
     private int place = TimerBuckets.NONE;
 
@@ -48,6 +48,7 @@ final class ClockImage implements AutoCloseable {
         this.timeMs = timeMs;
         timers = queue.copyOfTimers();
         timerCount = queue.size();
+        buffer = new UnsafeBuffer(new byte[HEADER_LENGTH + Math.min(timerCount, TIMERS_PER_WRITE) * TIMER_LENGTH]);
     }
 
     /** Writes the next part. Returns whether more parts follow. */

@@ -23,9 +23,6 @@ public interface SnapshotSlot {
     /** Runs a task on the duty cycle when the stored snapshot is durable. */
     void whenDurable(Runnable task);
 
-    /** Any thread. */
-    boolean isEmpty();
-
     /** Returns whether the slot has a snapshot that survives a power cut. Any thread. */
     boolean isDurable();
 

@@ -45,7 +45,7 @@
  * <h2>Full disk</h2>
  *
  * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. New log
- * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}). When the disk is full, {@code SnapshotKeeper}
+ * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}). When the disk is full, {@code FullDisk}
  * deletes the entries and snapshots that the node does not strictly need.
  *
  * <p>The node allocates disk space before it needs it. If a leader has no space for the next log segment, it rejects writes but still

@@ -85,7 +85,8 @@ public final class SnapshotDraft implements SnapshotSink, AutoCloseable {
         }
         final StoredRecord last = new StoredRecord();
         new SnapshotEnd(head.index(), head.term(), chunkCount, chain.value(), contentLength()).encode(last);
-        return new SnapshotRecord(head.index(), head.term(), bytes.put(last.bytes()).array());
+        return new SnapshotRecord(
+                head.index(), head.term(), bytes.put(last.bytes()).array());
     }
 
     @Override

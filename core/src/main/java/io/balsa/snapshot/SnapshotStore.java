@@ -74,7 +74,7 @@ public final class SnapshotStore {
     private final Path directory;
     private final @Nullable SnapshotSlot slot;
     private List<StorageException> damages = List.of();
-    /** The snapshot in the slot, if any. */
+    /** The last snapshot that the slot took, if any. */
     private volatile List<SnapshotFile> recorded = List.of();
     /** A damaged snapshot in the slot. */
     private volatile @Nullable SnapshotFile withdrawnRecord;
@@ -112,7 +112,11 @@ public final class SnapshotStore {
      * Like {@link #open(Disk, Path, StorageIdentity, SnapshotConfig, long)} for a group of a host. A group without a directory gets one with
      * its first file.
      */
-    public static SnapshotStore open(final SnapshotDisk shared, final Path groupDirectory, final @Nullable SnapshotSlot slot, final long logBaseIndex) {
+    public static SnapshotStore open(
+            final SnapshotDisk shared,
+            final Path groupDirectory,
+            final @Nullable SnapshotSlot slot,
+            final long logBaseIndex) {
         final SnapshotStore store = new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY), slot);
         try {
             store.recoverRecord();
@@ -172,7 +176,8 @@ public final class SnapshotStore {
             // snapshots must be durable before the log is compacted.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
-            final SnapshotStore store = new SnapshotStore(new SnapshotDisk(disk, directory, owner, config), directory, null);
+            final SnapshotStore store =
+                    new SnapshotStore(new SnapshotDisk(disk, directory, owner, config), directory, null);
             store.hasDirectory = true;
             store.recover(logBaseIndex);
             return store;
@@ -339,7 +344,8 @@ public final class SnapshotStore {
      * @param onFilesReplaced runs on the duty cycle when {@link #keepOnlyNewest} can delete the older files, if there are any
      * @return the newest snapshot, or null if the log cannot take the record now
      */
-    public @Nullable SnapshotFile tryPublish(final SnapshotHead head, final SnapshotRecord record, final Runnable onFilesReplaced) {
+    public @Nullable SnapshotFile tryPublish(
+            final SnapshotHead head, final SnapshotRecord record, final Runnable onFilesReplaced) {
         if (!isNewer(head.index())) {
             return latest();
         }
@@ -614,10 +620,14 @@ public final class SnapshotStore {
     List<SnapshotFile> visible() {
         final List<SnapshotFile> files = visibleFiles();
         final List<SnapshotFile> record = recorded;
-        if (slot == null || record.isEmpty() || slot.isEmpty() || record.get(0).equals(withdrawnRecord)) {
+        if (record.isEmpty() || record.get(0).equals(withdrawnRecord)) {
             return files;
         }
-        return files.isEmpty() || files.get(files.size() - 1).head().index() < record.get(0).head().index() ? record : files;
+        return files.isEmpty()
+                        || files.get(files.size() - 1).head().index()
+                                < record.get(0).head().index()
+                ? record
+                : files;
     }
 
     private List<SnapshotFile> visibleFiles() {

@@ -33,6 +33,27 @@ class SmallSnapshotsTest extends CountingHosts {
     }
 
     @Test
+    void shouldFreeTheLogOfManyGroupsWithoutAFolder() {
+        start(1, config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
+                .set(NodeSetting.SNAPSHOT_LOG_BYTES, 1024 << 10));
+        hosts.create(IntStream.range(0, 20), 1);
+        final RaftHost host = hosts.host(1);
+        long rounds = 0;
+
+        for (; IntStream.range(0, 20).anyMatch(id -> host.group(id).status().firstIndex() < 100); rounds++) {
+            IntStream.range(0, 20)
+                    .mapToObj(id -> host.group(id).submit(new byte[500]))
+                    .toList()
+                    .forEach(TestHosts::await);
+        }
+
+        hosts.stop(1);
+        hosts.start(1);
+        assertThat(addToAll(1)).containsOnly(rounds + 1);
+        assertThat(directory.resolve("host-1/groups")).isEmptyDirectory();
+    }
+
+    @Test
     void shouldWriteFilesForAnOlderReleaseAndReplaceThemLater() {
         start(1, config -> withShortLogs(config).set(NodeSetting.PEER_VERSION, 8));
         hosts.create(IntStream.of(7), 1);
@@ -60,7 +81,8 @@ class SmallSnapshotsTest extends CountingHosts {
         await(hosts.host(1).join(7, 1));
         hosts.stop(1);
 
-        final StoredLog log = new StoredLog(HostLayout.read(new FileDisk(), directory.resolve("host-1")), 0, bytes -> {});
+        final StoredLog log =
+                new StoredLog(HostLayout.read(new FileDisk(), directory.resolve("host-1")), 0, bytes -> {});
         assertThat(log.snapshotOf(log.groups().get(7))).isNull();
     }
 

@@ -16,7 +16,7 @@ import org.agrona.CloseHelper;
  *   node.id           the owner, and the number of loops
  *   loops/N/log/      the shared log of loop N: manifest and segments, see {@link io.balsa.log.shared}
  *   loops/N/damaged-n/  the log before repair number n
- *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has one of them
+ *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has had such files
  *   groups/ID.lost-n/  such a folder that the log did not know when the group was joined; never read, and may be deleted
  *   just-repaired/     empty; tells the next start that a repair may have dropped groups
  * </pre>

@@ -50,7 +50,8 @@ public final class EntryBytes {
             final DirectBuffer file = segment.buffer();
             final int offset = segment.offsetOf(index, file, segment.capacity());
             final int length = EntryFrame.wholeLength(file, offset, segment.capacity() - offset);
-            final UnsafeBuffer frame = new UnsafeBuffer(new byte[length == EntryFrame.INVALID ? 0 : EntryFrame.align(length)]);
+            final UnsafeBuffer frame =
+                    new UnsafeBuffer(new byte[length == EntryFrame.INVALID ? 0 : EntryFrame.align(length)]);
             frame.putBytes(0, file, offset, frame.capacity());
             if (length == EntryFrame.INVALID || !EntryFrame.isValid(frame, 0, frame.capacity(), new FrameChecksum())) {
                 throw Damage.at(segment.path(), offset, "entry " + index, "bytes with a wrong checksum");

@@ -72,7 +72,8 @@ public final class ParkUntil implements IdleStrategy {
     public void idle() {
         parked = Thread.currentThread();
         if (!hasWork.getAsBoolean()) {
-            LockSupport.parkNanos(this, isEnding ? ENDING_NS : isResting && !waitsForTime ? RESTING_NS : intervalNs.getAsLong());
+            LockSupport.parkNanos(
+                    this, isEnding ? ENDING_NS : isResting && !waitsForTime ? RESTING_NS : intervalNs.getAsLong());
         }
         parked = null;
     }

@@ -47,11 +47,11 @@ final class Collector {
     private static final int LOOK_BYTES = 16;
 
     /** All groups are asked while the log grows by this part of the budget. */
-    private static final int ASK_PART = 4;
+    private static final int ASK_PART = 3;
     /** If the log grows slowly, the round asks this many groups at once, and then one more per {@link #ASK_NS}. */
     private static final int FIRST_ASKS = 8;
 
-    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** A purge waits this long, so that it covers a series of removals. */
@@ -218,7 +218,8 @@ final class Collector {
             // Each round writes the snapshot records again, so they must be a small part of the log.
             final long wanted = Math.max(config.budgetBytes(), SLACK * writer.snapshotBytes());
             isDiskSmall = affordable < wanted;
-            budgetBytes = Math.max(Math.min(wanted, affordable), 2L * config.log().segmentBytes());
+            budgetBytes =
+                    Math.max(Math.min(wanted, affordable), 2L * config.log().segmentBytes());
         }
     }
 

@@ -17,7 +17,8 @@ record GroupSnapshot(StoredGroup group, LogParts parts) implements SnapshotSlot 
 
     @Override
     public boolean tryStore(final SnapshotRecord snapshot) {
-        if (!group.continuesFrom(snapshot.index()) || !parts.writer().canTake(snapshot.bytes().length + Records.STATE_BYTES)) {
+        if (!group.continuesFrom(snapshot.index())
+                || !parts.writer().canTake(snapshot.bytes().length + Records.STATE_BYTES)) {
             return false;
         }
         parts.writer().writeSnapshot(group, snapshot);
@@ -27,11 +28,6 @@ record GroupSnapshot(StoredGroup group, LogParts parts) implements SnapshotSlot 
     @Override
     public void whenDurable(final Runnable task) {
         parts.writer().whenDurable(task);
-    }
-
-    @Override
-    public boolean isEmpty() {
-        return group.snapshot == null;
     }
 
     @Override
@@ -52,7 +48,8 @@ record GroupSnapshot(StoredGroup group, LogParts parts) implements SnapshotSlot 
             final long gonePosition = stored.position();
             stored = group.snapshot;
             if (stored != null && stored.position() == gonePosition) {
-                throw new StorageException("the snapshot is no longer in the log: group=" + group.id + ", dir=" + place());
+                throw new StorageException(
+                        "the snapshot is no longer in the log: group=" + group.id + ", dir=" + place());
             }
         }
         return stored == null ? null : stored.unsynced();

@@ -134,7 +134,8 @@ public final class LogRewrites {
         });
     }
 
-    private static void writeFile(final Disk disk, final SnapshotRecord snapshot, final Path directory) throws IOException {
+    private static void writeFile(final Disk disk, final SnapshotRecord snapshot, final Path directory)
+            throws IOException {
         disk.createDirectories(directory);
         WholeFile.replace(
                 disk,

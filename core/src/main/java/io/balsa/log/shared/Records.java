@@ -133,7 +133,9 @@ final class Records {
                 new Origin(decoder.origin(), decoder.originIndex(), decoder.originTerm()),
                 decoder.originAwaited() != 0);
         group.isRemoved = decoder.removed() != 0;
-        final long snapshotIndex = headerDecoder.blockLength() > GroupStateDecoder.snapshotIndexEncodingOffset() ? decoder.snapshotIndex() : 0;
+        final long snapshotIndex = headerDecoder.blockLength() > GroupStateDecoder.snapshotIndexEncodingOffset()
+                ? decoder.snapshotIndex()
+                : 0;
         if (snapshotIndex != group.snapshotIndex()) {
             // A copy of the record may follow.
             group.snapshot = snapshotIndex == 0 ? null : StoredSnapshot.missing(snapshotIndex);

@@ -117,11 +117,16 @@ public final class StoredLog {
         final StoredGroup entries = longestLog(views, snapshot);
         if (entries == null) {
             // As after a removal, the group waits for a snapshot of the same origin.
-            state.origin = new OriginMark(state.origin.origin(), state.origin.origin().isKnown());
+            state.origin =
+                    new OriginMark(state.origin.origin(), state.origin.origin().isKnown());
             state.membershipIndex = 0;
             state.membershipTerm = 0;
         }
-        add(state, entries == null ? new StoredGroup(groupId, pool) : entries, snapshot, Math.max(1, Math.max(state.lostIndex, highestIndex)));
+        add(
+                state,
+                entries == null ? new StoredGroup(groupId, pool) : entries,
+                snapshot,
+                Math.max(1, Math.max(state.lostIndex, highestIndex)));
         if (!state.isRemoved) {
             harmedIds.add(groupId);
         } else if (highestIndex > 0) {
@@ -138,7 +143,9 @@ public final class StoredLog {
                 newest = null;
             } else if (snapshot != null
                     && snapshot.isFound()
-                    && (view.statePosition == 0 ? snapshot.index() == state.snapshotIndex() : view.origin.equals(state.origin))) {
+                    && (view.statePosition == 0
+                            ? snapshot.index() == state.snapshotIndex()
+                            : view.origin.equals(state.origin))) {
                 newest = snapshot;
             }
         }
@@ -146,7 +153,8 @@ public final class StoredLog {
     }
 
     /** Returns null if each log begins after a lost snapshot record. */
-    private static @Nullable StoredGroup longestLog(final List<StoredGroup> views, final @Nullable StoredSnapshot snapshot) {
+    private static @Nullable StoredGroup longestLog(
+            final List<StoredGroup> views, final @Nullable StoredSnapshot snapshot) {
         StoredGroup entries = null;
         for (final StoredGroup view : views) {
             if (view.statePosition != 0
@@ -158,11 +166,18 @@ public final class StoredLog {
             }
         }
         // A snapshot record has replaced the files from which an older log began.
-        final boolean needsRecord = views.subList(Math.max(0, views.indexOf(entries)), views.size()).stream().anyMatch(view -> view.snapshot != null);
-        return entries != null && needsRecord && entries.baseIndex > (snapshot == null ? 0 : snapshot.index()) ? null : entries;
+        final boolean needsRecord = views.subList(Math.max(0, views.indexOf(entries)), views.size()).stream()
+                .anyMatch(view -> view.snapshot != null);
+        return entries != null && needsRecord && entries.baseIndex > (snapshot == null ? 0 : snapshot.index())
+                ? null
+                : entries;
     }
 
-    private void add(final StoredGroup state, final StoredGroup entries, final @Nullable StoredSnapshot snapshot, final long lostIndex) {
+    private void add(
+            final StoredGroup state,
+            final StoredGroup entries,
+            final @Nullable StoredSnapshot snapshot,
+            final long lostIndex) {
         long baseIndex = entries.baseIndex;
         long baseTerm = entries.baseTerm;
         final long foundIndex = entries.lastFoundIndex();
@@ -262,7 +277,8 @@ public final class StoredLog {
     }
 
     private static StorageException changed(final Path path) {
-        return new StorageException("the log has changed while it was read: file=" + path + "; try again, or stop the host");
+        return new StorageException(
+                "the log has changed while it was read: file=" + path + "; try again, or stop the host");
     }
 
     private Path fileOf(final long address) {
@@ -270,8 +286,7 @@ public final class StoredLog {
     }
 
     private Path fileAt(final long position) {
-        return Objects.requireNonNull(files.floorEntry(position))
-                .getValue();
+        return Objects.requireNonNull(files.floorEntry(position)).getValue();
     }
 
     private DirectBuffer readFrame(final DiskFile file, final long address) throws IOException {

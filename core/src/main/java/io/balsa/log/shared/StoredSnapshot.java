@@ -10,7 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param offset offset of the record in its segment; only known after recovery
  * @param unsynced the content, until the record is durable
  */
-record StoredSnapshot(long index, long term, int lengthBytes, long position, int offset, @Nullable SnapshotRecord unsynced) {
+record StoredSnapshot(
+        long index,
+        long term,
+        int lengthBytes,
+        long position,
+        int offset,
+        @Nullable SnapshotRecord unsynced) {
     static StoredSnapshot missing(final long index) {
         return new StoredSnapshot(index, 0, 0, 0, 0, null);
     }

@@ -343,7 +343,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     private OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
-        final SnapshotStore snapshots = SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
+        final SnapshotStore snapshots =
+                SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
         if (!(group.machine() instanceof DiskStateMachine machine)) {
             return new OpenFolder(snapshots, null);
         }

@@ -189,7 +189,8 @@ public final class Routine {
 
     /** Returns the ticks until the next report of any kind. */
     private long quietTicks() {
-        return Math.min(parts.snapshots().quietTicks(), Math.min(parts.reports().quietTicks(), availability.quietTicks()));
+        return Math.min(
+                parts.snapshots().quietTicks(), Math.min(parts.reports().quietTicks(), availability.quietTicks()));
     }
 
     /** Returns whether the applied entries have left no work. */

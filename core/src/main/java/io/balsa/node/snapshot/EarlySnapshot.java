@@ -41,7 +41,8 @@ final class EarlySnapshot {
         final long lengthBytes = replica.snapshotBytes();
         return replica.apply().diskState() == null
                 && (appliedIndex - afterIndex >= Math.max(LEAST_ENTRIES, lengthBytes / MOST_BYTES_PER_ENTRY)
-                        || replica.log().firstIndexWithin(Math.max(LEAST_LOG_BYTES, lengthBytes), appliedIndex) > afterIndex + 1);
+                        || replica.log().firstIndexWithin(Math.max(LEAST_LOG_BYTES, lengthBytes), appliedIndex)
+                                > afterIndex + 1);
     }
 
     void onBusy() {
@@ -54,7 +55,9 @@ final class EarlySnapshot {
 
     /** Returns through how many ticks the replica can sleep. */
     long quietTicks() {
-        return isIdle ? Long.MAX_VALUE : Math.max(0, busyNs + IDLE_NS - thread.clock.nanoTime()) / thread.policy.tickNs();
+        return isIdle
+                ? Long.MAX_VALUE
+                : Math.max(0, busyNs + IDLE_NS - thread.clock.nanoTime()) / thread.policy.tickNs();
     }
 
     boolean isDue() {

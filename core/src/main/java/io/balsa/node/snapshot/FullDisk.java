@@ -46,7 +46,12 @@ final class FullDisk {
     private boolean isSecondAttempt;
 
     /** @param takesSnapshots false if the node takes snapshots only on request */
-    FullDisk(final ReplicaLog log, final LogRelease release, final OldSnapshots older, final SnapshotSchedule schedule, final boolean takesSnapshots) {
+    FullDisk(
+            final ReplicaLog log,
+            final LogRelease release,
+            final OldSnapshots older,
+            final SnapshotSchedule schedule,
+            final boolean takesSnapshots) {
         this.log = log;
         this.release = release;
         this.older = older;

@@ -37,7 +37,11 @@ final class LogRelease {
 
     private boolean hasFailed;
 
-    LogRelease(final SnapshotPolicy policy, final LocalReplica replica, final SnapshotJobs jobs, final SnapshotSchedule schedule) {
+    LogRelease(
+            final SnapshotPolicy policy,
+            final LocalReplica replica,
+            final SnapshotJobs jobs,
+            final SnapshotSchedule schedule) {
         this.policy = policy;
         raft = replica.raft();
         log = replica.log();
@@ -106,8 +110,7 @@ final class LogRelease {
         final long firstToKeep = isFull || !keepsTail
                 ? firstNeeded
                 : Math.max(firstNeeded - policy.tailEntries(), log.firstIndexWithin(tailBytes, firstNeeded));
-        final long firstIndex =
-                log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, unwantedIndex + 1)));
+        final long firstIndex = log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, unwantedIndex + 1)));
         raft.onCompacted(firstIndex - 1);
     }
 

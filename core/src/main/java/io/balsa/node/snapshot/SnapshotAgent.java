@@ -201,7 +201,8 @@ public final class SnapshotAgent implements Agent {
                 told.addSuppressed(e);
             }
         }
-        result.setRelease(new SnapshotResult(ended.head(), told == null ? file : null, told == null ? record : null, told));
+        result.setRelease(
+                new SnapshotResult(ended.head(), told == null ? file : null, told == null ? record : null, told));
         record = null;
         onResult.run();
     }

@@ -23,7 +23,8 @@ final class SnapshotInstaller {
     /** Index of the last received snapshot that could not be installed, 0 for none. The failure is logged only once per snapshot. */
     private long refusedIndex;
 
-    SnapshotInstaller(final int nodeId, final LocalReplica replica, final SnapshotJobs jobs, final SnapshotSchedule schedule) {
+    SnapshotInstaller(
+            final int nodeId, final LocalReplica replica, final SnapshotJobs jobs, final SnapshotSchedule schedule) {
         this.nodeId = nodeId;
         raft = replica.raft();
         log = replica.log();

@@ -191,7 +191,8 @@ final class SnapshotKeeper {
 
     private void onEnded(final SnapshotResult ended) {
         final SnapshotRecord record = ended.record();
-        final SnapshotFile file = record == null ? ended.file() : store.tryPublish(ended.head(), record, jobs.older::giveUp);
+        final SnapshotFile file =
+                record == null ? ended.file() : store.tryPublish(ended.head(), record, jobs.older::giveUp);
         needsFile = record != null && file == null;
         if (needsFile) {
             // The snapshot is still due.

@@ -40,7 +40,12 @@ public final class SnapshotRequests {
     private int openCount;
     private @Nullable SnapshotReads reads;
 
-    SnapshotRequests(final ApplyAgent apply, final SnapshotSchedule schedule, final Supplier<SnapshotJobs> jobs, final EgressRing egress, final Runnable wakeReplica) {
+    SnapshotRequests(
+            final ApplyAgent apply,
+            final SnapshotSchedule schedule,
+            final Supplier<SnapshotJobs> jobs,
+            final EgressRing egress,
+            final Runnable wakeReplica) {
         this.apply = apply;
         this.schedule = schedule;
         this.jobs = jobs;
@@ -83,7 +88,9 @@ public final class SnapshotRequests {
 
     /** Returns whether the snapshot thread has read a part for a client. */
     boolean isPending() {
-        return reads != null && reads.isPending() && apply.state().administrators().isPossible();
+        return reads != null
+                && reads.isPending()
+                && apply.state().administrators().isPossible();
     }
 
     /** Returns whether a request for a snapshot has no answer yet. */
@@ -99,17 +106,17 @@ public final class SnapshotRequests {
     /** Confirms the requests up to a read id; see {@link ReadQueue#onReady}. */
     public void onReady(final long readId, final long index) {
         if (pending != null && isOpen()) {
- pending.onReady(readId, index);
- wakeReplica.run();
-}
+            pending.onReady(readId, index);
+            wakeReplica.run();
+        }
     }
 
     /** Rejects the requests up to a read id. */
     public void onRefused(final long readId) {
         if (pending != null && isOpen()) {
- pending.onRefused(readId);
- wakeReplica.run();
-}
+            pending.onRefused(readId);
+            wakeReplica.run();
+        }
     }
 
     /**
@@ -118,8 +125,8 @@ public final class SnapshotRequests {
      */
     public void refuseBeyond(final long index) {
         if (pending != null) {
- pending.refuseBeyond(index);
-}
+            pending.refuseBeyond(index);
+        }
     }
 
     /** Rejects requests that no leader confirms; see {@link ReadQueue#refuseOverdue}. */
@@ -129,7 +136,8 @@ public final class SnapshotRequests {
 
     /** Answers all requests that are ready. Returns their number. */
     int doWork() {
-        int count = reads != null && reads.isPending() ? reads.answer(apply.state().administrators()) : 0;
+        int count =
+                reads != null && reads.isPending() ? reads.answer(apply.state().administrators()) : 0;
         if (pending != null) {
             final long index = apply.appliedIndex();
             while (pending.next(index) && answer(pending, index)) {

@@ -87,7 +87,13 @@ public final class SnapshotWork {
 
     private SnapshotKeeper keeper() {
         if (keeper == null) {
-            keeper = new SnapshotKeeper(thread.policy, replica, jobs(), schedule, thread.budget.writes.newTicket(wakeReplica), thread.budget.smallWrites.newTicket(wakeReplica));
+            keeper = new SnapshotKeeper(
+                    thread.policy,
+                    replica,
+                    jobs(),
+                    schedule,
+                    thread.budget.writes.newTicket(wakeReplica),
+                    thread.budget.smallWrites.newTicket(wakeReplica));
         }
         return keeper;
     }
@@ -103,7 +109,12 @@ public final class SnapshotWork {
         final LogOrigin origin = replica.origin();
         final SnapshotInstaller installer = new SnapshotInstaller(thread.policy.nodeId(), replica, built, schedule);
         final SnapshotExchange created = new SnapshotExchange(
-                replica.raft(), replica.store(), built.in, built.out, built.wake, thread.budget.receipts.newTicket(wakeReplica));
+                replica.raft(),
+                replica.store(),
+                built.in,
+                built.out,
+                built.wake,
+                thread.budget.receipts.newTicket(wakeReplica));
         created.connect(
                 to.peers,
                 file -> {
@@ -129,7 +140,9 @@ public final class SnapshotWork {
 
     /** Returns whether the replica needs its ticks. It needs none to wait for a permit, for the snapshot thread or for a transfer. */
     public boolean isUnderWay() {
-        return (keeper != null && keeper.needsTicks()) || (exchange != null && exchange.needsTicks()) || requests.needsTicks();
+        return (keeper != null && keeper.needsTicks())
+                || (exchange != null && exchange.needsTicks())
+                || requests.needsTicks();
     }
 
     /** Returns through how many ticks from now the replica can sleep unless it {@link #isUnderWay}; {@link Long#MAX_VALUE} for all. */
@@ -169,7 +182,8 @@ public final class SnapshotWork {
         if (exchange().isTooOld(peerId)) {
             return 0;
         }
-        final long index = exchange().offer(peerId, term, minIndex, keeper().release.catchUps.onOffer(peerId));
+        final long index = exchange()
+                .offer(peerId, term, minIndex, keeper().release.catchUps.onOffer(peerId));
         if (index == 0 && newestIndex() < Math.max(minIndex, 1)) {
             // A new snapshot helps only if the newest one is too old, not if the offer failed for another reason.
             want(minIndex);
@@ -247,7 +261,9 @@ public final class SnapshotWork {
 
     /** Returns whether the snapshot thread has results for the consensus thread. */
     public boolean isPending() {
-        return (exchange != null && exchange.isPending()) || requests.isPending() || (keeper != null && keeper.isPending());
+        return (exchange != null && exchange.isPending())
+                || requests.isPending()
+                || (keeper != null && keeper.isPending());
     }
 
     /**
@@ -325,7 +341,13 @@ public final class SnapshotWork {
         }
 
         @Override
-        public void onSnapshotPart(final int from, final SnapshotId id, final int number, final DirectBuffer buffer, final int offset, final int length) {
+        public void onSnapshotPart(
+                final int from,
+                final SnapshotId id,
+                final int number,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
             exchange().onSnapshotPart(from, id, number, buffer, offset, length);
         }
 

@@ -205,7 +205,9 @@ final class ClusterBackup {
             // A small snapshot is a record of the shared log, which the host must read.
             final Path folder = HostLayout.read(disk, directory).directoryOf(groupId);
             final Path newest = SnapshotCopy.newest(disk, folder);
-            return newest != null && SnapshotCopy.describe(disk, newest).head().index() >= status.snapshotIndex() ? folder : null;
+            return newest != null && SnapshotCopy.describe(disk, newest).head().index() >= status.snapshotIndex()
+                    ? folder
+                    : null;
         } catch (final StorageException e) {
             // The cluster id and node id cannot be read, so do not treat this directory as the node's.
             return null;

@@ -60,7 +60,12 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
     }
 
     /** Returns the files and the record, oldest first. */
-    private static List<SnapshotReport> snapshotsOf(final HostLayout layout, final int loop, final StoredLog log, final GroupSummary group, final LongConsumer progress) {
+    private static List<SnapshotReport> snapshotsOf(
+            final HostLayout layout,
+            final int loop,
+            final StoredLog log,
+            final GroupSummary group,
+            final LongConsumer progress) {
         final List<SnapshotReport> reports = new ArrayList<>(
                 SnapshotInspector.inspect(layout.disk(), layout.directoryOf(group.id()), layout.identity(), progress));
         try {

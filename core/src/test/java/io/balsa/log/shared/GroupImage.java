@@ -55,7 +55,8 @@ record GroupImage(
             assertThat(EntryFrame.areSealed(range.buffer(), range.offset(), range.length(), new FrameChecksum()))
                     .isTrue();
         }
-        final SnapshotRecord snapshot = storage.snapshotSlot() == null ? null : storage.snapshotSlot().read();
+        final SnapshotRecord snapshot =
+                storage.snapshotSlot() == null ? null : storage.snapshotSlot().read();
         if (snapshot != null) {
             assertThat(snapshot.bytes()).isEqualTo(snapshotAt(snapshot.index()).bytes());
         }
@@ -68,7 +69,7 @@ record GroupImage(
                 log.baseIndex(),
                 log.baseTerm(),
                 entries,
- snapshot == null ? 0 : snapshot.index());
+                snapshot == null ? 0 : snapshot.index());
     }
 
     long lastIndex() {
@@ -81,7 +82,16 @@ record GroupImage(
 
     GroupImage withLog(final long index, final long indexTerm, final List<Entry> kept) {
         final boolean continues = index <= snapshotIndex && snapshotIndex <= index + kept.size();
-        return new GroupImage(term, vote, lost, membership, origin, index, indexTerm, List.copyOf(kept), continues ? snapshotIndex : 0);
+        return new GroupImage(
+                term,
+                vote,
+                lost,
+                membership,
+                origin,
+                index,
+                indexTerm,
+                List.copyOf(kept),
+                continues ? snapshotIndex : 0);
     }
 
     GroupImage withSnapshot(final long index) {
@@ -91,6 +101,15 @@ record GroupImage(
     @Override
     public String toString() {
         return "term %d, vote %d, marks %d %d %d, log %d..%d #%x, snapshot %d"
-                .formatted(term, vote, lost, membership, origin, baseIndex, lastIndex(), entries.hashCode(), snapshotIndex);
+                .formatted(
+                        term,
+                        vote,
+                        lost,
+                        membership,
+                        origin,
+                        baseIndex,
+                        lastIndex(),
+                        entries.hashCode(),
+                        snapshotIndex);
     }
 }

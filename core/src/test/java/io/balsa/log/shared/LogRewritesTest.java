@@ -136,7 +136,9 @@ class LogRewritesTest {
                 try (TestLog log = new TestLog(damaged)) {
                     for (int id = 0; id < 2; id++) {
                         final GroupImage image = GroupImage.of(log.shared.open(id));
-                        assertThat(image.snapshotIndex()).as("at %d", offset).isBetween(image.baseIndex(), image.lastIndex());
+                        assertThat(image.snapshotIndex())
+                                .as("at %d", offset)
+                                .isBetween(image.baseIndex(), image.lastIndex());
                         assertThat(image.lost() > 0 || image.lastIndex() == 8).isTrue();
                         foundIndexes.add(image.snapshotIndex());
                     }
@@ -165,7 +167,8 @@ class LogRewritesTest {
                 for (int index = 1; index <= 8; index++) {
                     append(group.log(), 1, "x".repeat(500));
                     if (index == 4 || (index == 8 && id == 0)) {
-                        assertThat(group.snapshotSlot().tryStore(GroupImage.snapshotAt(index))).isTrue();
+                        assertThat(group.snapshotSlot().tryStore(GroupImage.snapshotAt(index)))
+                                .isTrue();
                         group.log().compactPrefix(index + 1);
                     }
                     log.shared.syncNow();

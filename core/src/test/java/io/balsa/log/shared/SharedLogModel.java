@@ -188,7 +188,11 @@ final class SharedLogModel {
             if (storage.snapshotSlot().tryStore(GroupImage.snapshotAt(index))) {
                 add(old.withSnapshot(index));
                 if (random.nextBoolean()) {
-                    add(now().withLog(index, old.at(index).term(), old.entries().subList(coveredCount, old.entries().size())));
+                    add(now().withLog(
+                                    index,
+                                    old.at(index).term(),
+                                    old.entries()
+                                            .subList(coveredCount, old.entries().size())));
                     storage.log().compactPrefix(index + 1);
                 }
             }
@@ -204,7 +208,7 @@ final class SharedLogModel {
                     old.baseIndex(),
                     old.baseTerm(),
                     old.entries(),
- old.snapshotIndex());
+                    old.snapshotIndex());
             add(next);
             storage.state().store(next.term(), next.vote());
             storage.state().writeLoss(next.lost());

@@ -107,7 +107,9 @@ class SharedLogTest {
         final int budgetBytes = 4 << 20;
         final LogConfig sizes = new LogConfig(256 << 10, 256 << 10);
         try (TestLog log = new TestLog(disk, TestLog.ROOT, new SharedLogConfig(sizes, SyncPolicy.NEVER, budgetBytes))) {
-            final List<ReplicaLog> groups = IntStream.range(0, 500).mapToObj(id -> log.shared.create(id, MEMBERS).log()).toList();
+            final List<ReplicaLog> groups = IntStream.range(0, 500)
+                    .mapToObj(id -> log.shared.create(id, MEMBERS).log())
+                    .toList();
             final List<ReplicaLog> asked = new ArrayList<>();
             groups.forEach(group -> group.onUnwanted(index -> asked.add(group)));
             int entries = 0;

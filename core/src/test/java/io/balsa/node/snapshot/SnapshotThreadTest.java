@@ -59,7 +59,20 @@ class SnapshotThreadTest {
     private final List<Group> groups = new ArrayList<>();
     private long nowNs;
     private final SnapshotThread thread = new SnapshotThread(
-            new SnapshotPolicy(1, 1_000_000, Long.MAX_VALUE, 0, CHUNK, 0, WRITE_BYTES_PER_SECOND, false, 0, 1024, false, true, 10_000_000),
+            new SnapshotPolicy(
+                    1,
+                    1_000_000,
+                    Long.MAX_VALUE,
+                    0,
+                    CHUNK,
+                    0,
+                    WRITE_BYTES_PER_SECOND,
+                    false,
+                    0,
+                    1024,
+                    false,
+                    true,
+                    10_000_000),
             SEND_BYTES_PER_SECOND,
             () -> nowNs,
             true);

@@ -93,6 +93,8 @@ public enum Effect {
     VOTER_BALANCED,
     /** A group was removed from all hosts. */
     GROUP_REMOVED,
+    /** A replica started from a snapshot that is a record of the shared log. */
+    STARTED_FROM_A_RECORD,
     /** An operator repaired the log of many groups. */
     SHARED_LOG_REPAIRED,
     /** A replica was removed from a host, and its group has another one instead. */

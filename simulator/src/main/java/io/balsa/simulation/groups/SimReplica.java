@@ -12,8 +12,12 @@ import io.balsa.node.SteppedHost;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
+import io.balsa.simulation.fault.Effect;
+import io.balsa.simulation.fault.Effects;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.safety.NodeWatch;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +37,7 @@ final class SimReplica {
     private final SimMachine machine;
     private final Checkers checkers;
     private final NodeWatch watch;
+    private final Effects effects;
     private Promise promise = Promise.NONE;
     private @Nullable SteppedHost watchedHost;
     private @Nullable ReplicaView view;
@@ -56,6 +61,7 @@ final class SimReplica {
         this.groupId = groupId;
         this.machine = machine;
         checkers = cluster.checkers(groupId);
+        effects = cluster.effects();
         watch = new NodeWatch(machine.nodeId(), cluster.scheduler(), checkers, cluster.moments(), RunTrace.NONE, false);
     }
 
@@ -89,6 +95,11 @@ final class SimReplica {
         if (mayHaveLostEntries) {
             mayHaveLostEntries = false;
             checkers.onEntriesLost(hostId());
+        }
+        final SnapshotStore snapshots = now.parts().recovery().snapshots();
+        final SnapshotFile newest = snapshots.latest();
+        if (newest != null && snapshots.isRecord(newest)) {
+            effects.on(Effect.STARTED_FROM_A_RECORD);
         }
         watch.onStart(now);
     }
