@@ -196,6 +196,11 @@ final class Follower {
         state.onLeaderCommitted(isLeadersOwn ? index : Math.min(index, matchedIndex));
     }
 
+    /** A node that has the whole log, for example from a snapshot, no longer lacks room for it. */
+    void onLeaderLogEnd(final long index) {
+        lacksRoom &= state.lastIndex() < index;
+    }
+
     void skipHeartbeatReply() {
         heartbeatReplyOwed = false;
     }

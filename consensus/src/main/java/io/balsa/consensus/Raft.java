@@ -578,7 +578,7 @@ public class Raft {
      *
      * <p>Such a learner is as safe as a new node. No quorum counts what it has forgotten, and the voters commit its promotion without it.
      *
-     * @hidden only a host with many groups uses it
+     * @hidden only nodes and hosts use it
      */
     public void onRejoinRequest(final int from, final long term, final long readId) {
         if (roles.isLeaderFor(from, term)) {

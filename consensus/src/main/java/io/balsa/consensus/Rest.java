@@ -6,20 +6,23 @@ import io.balsa.consensus.quorum.VoteResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an idle group <em>rest</em>: its members send nothing and count no ticks. A heartbeat between their hosts replaces the group's own.
+ * Lets a group <em>rest</em>: its members count no ticks, and send no heartbeats. A heartbeat between their hosts replaces the group's own.
  *
  * <p>When a heartbeat is due and all <em>present</em> members have the whole log, the leader sends them {@code Rest} instead. A member is
  * present while it is connected and its host's heartbeats arrive. Then each node rests until one of these happens:
  *
  * <pre>
  *   the leader     has any output, such as a new entry or a read; is asked for its lease; or a member comes or goes
- *   a follower     gets another message from a leader; needs its leader; or the leader is no longer present
+ *   a follower     needs its leader; is behind; or the leader is no longer present
  *   either one     gets Wake, or changes its role or term
  * </pre>
  *
- * <p>A leader that wakes up sends heartbeats again, and they wake the followers. In all other cases, a node sends {@code Wake} to each peer
- * that may still rely on it. So messages must arrive in order, and any loss must be reported to both sides with
- * {@link Raft#onPeerUnreachable}.
+ * <p>Between two nodes that {@linkplain #allowLasting allow it}, a rest is <em>lasting</em>: the follower stores and acknowledges entries
+ * without waking up. The leader counts ticks only until all present members have answered, and then rests again without a message. The next
+ * append carries the commit index, or else {@link #announceCommit} does. Any other follower wakes up with the next message of a leader.
+ *
+ * <p>In all other cases, a node sends {@code Wake} to each peer that may still rely on it. So messages must arrive in order, and any loss must
+ * be reported to both sides with {@link Raft#onPeerUnreachable}.
  *
  * <p>Leases stay safe: a follower's wait for the end of a lease only gets longer, and the leader's lease runs out by the clock.
  *
@@ -35,12 +38,17 @@ public final class Rest {
         boolean sendWake(int peerId);
     }
 
-    /** A peer with which this node has exchanged {@code Rest}. */
+    /** A peer with which this node has exchanged {@code Rest}, or may rest lastingly. */
     private static final class Partner {
         private final int id;
         private final @Nullable Partner next;
         private boolean relies;
         private boolean isWakeOwed;
+        private boolean isLasting;
+        /** Whether this leader has asked the peer for a lasting rest, and has got no {@code Wake} since. */
+        private boolean isAsleep;
+        /** The index in this leader's last {@code Rest} to the peer. */
+        private long toldIndex;
 
         Partner(final int id, final @Nullable Partner next) {
             this.id = id;
@@ -60,6 +68,8 @@ public final class Rest {
 
     private boolean isResting;
     private boolean isLeaseUsed;
+    /** Whether a part of a message has arrived since the leader's last whole one. */
+    private boolean hasPart;
 
     // The term, leader and present members at the last Rest.
     private long term;
@@ -79,6 +89,11 @@ public final class Rest {
         this.reads = reads;
     }
 
+    /** Allows a lasting rest with a peer, until {@link Raft#onPeerUnreachable}. Both nodes must call this before their first message. */
+    public void allowLasting(final int peerId) {
+        partner(peerId).isLasting = true;
+    }
+
     /** Returns whether this node ignores ticks, and has no message left to send. Valid after {@link #drain}. */
     public boolean isResting() {
         boolean isDone = isResting;
@@ -86,6 +101,16 @@ public final class Rest {
             isDone &= !partner.isWakeOwed;
         }
         return isDone;
+    }
+
+    /** Returns whether this node leads, and no present follower waits for its heartbeats. */
+    public boolean areFollowersAsleep(final long presentMask) {
+        boolean areAsleep = roles.isLeader() && isSameLeader();
+        for (long left = presentMask; left != 0 && areAsleep; left &= left - 1) {
+            final Partner partner = find(lowestIdIn(left));
+            areAsleep = partner != null && partner.isAsleep;
+        }
+        return areAsleep;
     }
 
     /** Returns whether this node leads, or its leader is present. */
@@ -112,18 +137,20 @@ public final class Rest {
     /** Handles {@link Output#sendRest}. It also counts as a heartbeat. */
     public void onRest(final int from, final long leaderTerm, final long index) {
         raft.onHeartbeat(from, leaderTerm, index, 0);
+        roles.follower().onLeaderLogEnd(index);
         final boolean agrees = isDrained
                 && state.term() == leaderTerm
                 && state.leaderId() == from
                 && state.commitIndex() == index
+                && state.lastIndex() == index
                 && canFollowerRest();
         if (agrees) {
             releasePartners();
             roles.follower().skipHeartbeatReply();
             term = leaderTerm;
             leaderId = from;
-            isResting = true;
         }
+        isResting = agrees || (isResting && from != leaderId);
         set(from, agrees, !agrees);
     }
 
@@ -131,8 +158,9 @@ public final class Rest {
     public void onWake(final int from) {
         if (roles.isLeader()) {
             isResting = false;
+            partner(from).isAsleep = false;
         } else if (from == leaderId) {
-            onLeaderHeard(from);
+            onLeaderAwake(from);
         }
     }
 
@@ -158,6 +186,9 @@ public final class Rest {
                             : isLeaderIn(presentMask) && canFollowerRest());
         }
         releasePartners();
+        if (!isResting && mayBegin && !isLeaseUsed && areFollowersAsleep(presentMask) && canLeaderRest(presentMask)) {
+            begin(output, presentMask);
+        }
         return drainWakes(output) || told || hasOutput;
     }
 
@@ -172,13 +203,52 @@ public final class Rest {
                 && begin(output, presentMask);
     }
 
+    /** Returns whether this leader rests, and a follower may not know the commit index. */
+    public boolean owesCommit() {
+        boolean owes = false;
+        for (Partner partner = first; partner != null && isResting; partner = partner.next) {
+            owes |= lacksCommit(partner);
+        }
+        return owes;
+    }
+
+    /**
+     * After a {@link #drain}, repeats {@code Rest} if this leader {@link #owesCommit}. The owner may delay this call for as long as the
+     * followers may lag. Then one message covers several commands, and the messages of many groups can travel together.
+     */
+    public void announceCommit(final Output output) {
+        for (Partner partner = first; partner != null && isResting; partner = partner.next) {
+            if (lacksCommit(partner) && output.sendRest(partner.id, term, state.lastIndex())) {
+                partner.toldIndex = state.lastIndex();
+            }
+        }
+    }
+
+    private boolean lacksCommit(final Partner partner) {
+        return partner.isAsleep && partner.toldIndex < state.commitIndex() && isIn(restingMask, partner.id);
+    }
+
     /** Returns whether {@link Raft#tick} has no effect. */
     public boolean ignoresTicks() {
         return isResting;
     }
 
-    /** The sender is awake, so it needs no {@code Wake}. */
     void onLeaderHeard(final int from) {
+        hasPart = false;
+        final Partner partner = isResting && from == leaderId ? find(from) : null;
+        if (partner == null || !partner.isLasting) {
+            onLeaderAwake(from);
+        }
+    }
+
+    /** While a long message arrives, the follower needs its clock to answer the leader once per heartbeat interval. */
+    void onPartReceived() {
+        isResting &= !hasPart;
+        hasPart = true;
+    }
+
+    /** The sender is awake, so it needs no {@code Wake}. */
+    private void onLeaderAwake(final int from) {
         if (isResting && from == leaderId) {
             set(from, false, false);
         }
@@ -188,6 +258,10 @@ public final class Rest {
     void onUnreachable(final int peerId) {
         isResting &= !roles.isLeader() && peerId != leaderId;
         set(peerId, false, false);
+        final Partner partner = find(peerId);
+        if (partner != null) {
+            partner.isLasting = false;
+        }
     }
 
     /** A lease needs heartbeats, so the leader stays awake as long as each heartbeat interval has a use of the lease. */
@@ -197,7 +271,8 @@ public final class Rest {
     }
 
     private boolean canFollowerRest() {
-        return state.commitIndex() == state.lastIndex()
+        return roles.follower().hasRoom()
+                && roles.follower().reportedCommitIndex() <= state.commitIndex()
                 && state.isHardStateDurable()
                 && roles.lostEntries().mayVote()
                 && !roles.follower().isSnapshotWanted()
@@ -222,25 +297,40 @@ public final class Rest {
     }
 
     private boolean isLeaderIn(final long presentMask) {
-        final int slot = tracker.slotOf(state.leaderId());
+        return isIn(presentMask, state.leaderId());
+    }
+
+    private boolean isIn(final long presentMask, final int memberId) {
+        final int slot = tracker.slotOf(memberId);
         return slot >= 0 && (presentMask >>> slot & 1) != 0;
+    }
+
+    private int lowestIdIn(final long mask) {
+        return tracker.memberAt(Long.numberOfTrailingZeros(mask));
     }
 
     /** Returns whether any message was sent. If one is refused, the heartbeats go out as usual. */
     private boolean begin(final Output output, final long presentMask) {
+        releasePartners();
         term = state.term();
         leaderId = state.nodeId();
         restingMask = presentMask;
+        boolean sent = false;
         for (long left = presentMask; left != 0; left &= left - 1) {
-            final int peerId = tracker.memberAt(Long.numberOfTrailingZeros(left));
-            if (!output.sendRest(peerId, term, state.lastIndex())) {
-                return left != presentMask;
+            final Partner partner = partner(lowestIdIn(left));
+            if (!partner.isAsleep) {
+                if (!output.sendRest(partner.id, term, state.lastIndex())) {
+                    return sent;
+                }
+                set(partner.id, true, false);
+                partner.isAsleep = partner.isLasting;
+                partner.toldIndex = state.lastIndex();
+                sent = true;
             }
-            set(peerId, true, false);
         }
         roles.leader().onRest(presentMask);
         isResting = true;
-        return presentMask != 0;
+        return sent;
     }
 
     /** A partner may keep resting only while this node leads it, or rests as its follower. Any other partner must be woken. */
@@ -249,6 +339,7 @@ public final class Rest {
             if (partner.relies
                     && !(isSameLeader() && (roles.isLeader() ? tracker.slotOf(partner.id) >= 0 : isResting))) {
                 partner.relies = false;
+                partner.isAsleep = false;
                 partner.isWakeOwed = true;
             }
         }
@@ -266,17 +357,28 @@ public final class Rest {
     }
 
     private void set(final int peerId, final boolean relies, final boolean isWakeOwed) {
+        final Partner partner = relies || isWakeOwed ? partner(peerId) : find(peerId);
+        if (partner != null) {
+            partner.relies = relies;
+            partner.isWakeOwed = isWakeOwed;
+            partner.isAsleep = false;
+        }
+    }
+
+    private Partner partner(final int peerId) {
+        Partner partner = find(peerId);
+        if (partner == null) {
+            partner = new Partner(peerId, first);
+            first = partner;
+        }
+        return partner;
+    }
+
+    private @Nullable Partner find(final int peerId) {
         Partner partner = first;
         while (partner != null && partner.id != peerId) {
             partner = partner.next;
         }
-        if (partner == null && (relies || isWakeOwed)) {
-            partner = new Partner(peerId, first);
-            first = partner;
-        }
-        if (partner != null) {
-            partner.relies = relies;
-            partner.isWakeOwed = isWakeOwed;
-        }
+        return partner;
     }
 }

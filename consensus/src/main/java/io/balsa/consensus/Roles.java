@@ -477,6 +477,9 @@ final class Roles {
                 || state.origins().isForeign(from)) {
             return;
         }
+        if (rest != null) {
+            rest.onPartReceived();
+        }
         timer.onHeard();
         if (lostEntries.mayAnswer()
                 && clock.now() - partAnsweredAtTick >= state.config().heartbeatTicks()) {

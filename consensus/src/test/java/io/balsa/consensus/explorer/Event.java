@@ -58,6 +58,12 @@ record Event(Kind kind, int nodeId, int argument) {
         LEASE_READ,
         /** Only in a prologue: the node may rest from now on, and messages follow the rules of {@link Links}. */
         ALLOW_REST,
+        /** Only in a prologue: the node and the node in the argument allow lasting rests, on this link and on all later ones. */
+        ALLOW_LASTING,
+        /** A resting leader announces its commit index. */
+        ANNOUNCE,
+        /** Two parts of a long message from the leader arrive. */
+        LONG_MESSAGE,
         /** The next heartbeat of a leader is due. */
         BEAT,
         /** A leader tries to rest before its heartbeat is due. */

@@ -157,6 +157,11 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         raft.rest().beginEarly(this, links.presentMask(raft.membership(), id()));
     }
 
+    void receiveParts() {
+        raft.onPartReceived(raft.leaderId());
+        raft.onPartReceived(raft.leaderId());
+    }
+
     void allowRejoin() {
         letsLearnersRejoin = true;
     }

@@ -15,6 +15,7 @@ final class Links {
     private int cutMask;
     private int silentMask;
     private int cloggedMask;
+    private int lastingMask;
 
     boolean isCut(final int peerId) {
         return (cutMask >> peerId & 1) != 0;
@@ -45,7 +46,13 @@ final class Links {
         switch (event.kind()) {
             case SILENCE -> silentMask ^= bit;
             case CLOG -> cloggedMask ^= bit;
-            case RELINK -> cutMask &= ~bit;
+            case ALLOW_LASTING, RELINK -> {
+                cutMask &= ~bit;
+                lastingMask |= event.kind() == Event.Kind.ALLOW_LASTING ? bit : 0;
+                if ((lastingMask & bit) != 0) {
+                    raft.rest().allowLasting(event.argument());
+                }
+            }
             default -> {
                 cutMask |= bit;
                 raft.onPeerUnreachable(event.argument());
@@ -104,7 +111,8 @@ final class Links {
                 Violation.unless(
                         (other.isResting() || other.links().cloggedMask != 0)
                                 && other.raft().term() == leader.term()
-                                && other.raft().commitIndex() == leader.commitIndex(),
+                                && (other.raft().commitIndex() == leader.commitIndex()
+                                        || leader.rest().owesCommit()),
                         "endless rest: leader %d leaves node %d behind",
                         node.id(),
                         id);

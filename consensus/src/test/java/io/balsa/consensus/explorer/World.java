@@ -111,6 +111,8 @@ final class World {
         final boolean leads = node(id).raft().isLeader();
         addIf(leads && !node(id).isResting(), Kind.BEAT, id, 0, events);
         addIf(leads && !node(id).isResting(), Kind.REST_EARLY, id, 0, events);
+        addIf(node(id).raft().rest().owesCommit(), Kind.ANNOUNCE, id, 0, events);
+        addIf(!leads && node(id).isResting(), Kind.LONG_MESSAGE, id, 0, events);
         addIf(leads, Kind.STEP_DOWN, id, 0, events);
         addIf(!leads, Kind.FOLLOWER_READ, id, history.committedIndex(), events);
         for (int peerId = 1; peerId <= states.length; peerId++) {
