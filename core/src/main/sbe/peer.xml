@@ -17,7 +17,8 @@
       6   zones of the members; also the rule that commits need two zones (entry.xml)
       7   witnesses, which need no message: see IndexReport
       8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
-      9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved
+      9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved;
+          lasting rests; lists of messages
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -236,7 +237,7 @@
     </sbe:message>
 
     <sbe:message name="Rest" id="30" sinceVersion="8" blockLength="24"
-                 description="Last heartbeat of an idle leader: the follower starts no election while the leader's HostBeats arrive">
+                 description="The follower starts no election while the leader's HostBeats arrive; before version 9, only until the next append">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
         <field name="index" id="3" type="int64" description="Last index of the leader's log, which is committed"/>
@@ -268,6 +269,11 @@
                  description="Answers a Link: an operator has removed the group from all hosts, so the receiver deletes its replica">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="origin" id="2" type="int64" offset="8" description="Origin of the group's log, 0 if it had none"/>
+    </sbe:message>
+
+    <sbe:message name="MessageList" id="35" sinceVersion="9" blockLength="8"
+                 description="Short messages of many groups. They extend the block, each as a messageHeader and its block">
+        <field name="groupId" id="1" type="int32" description="-1"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -46,7 +46,11 @@ public enum Feature {
     /** A replica reports whether its host has the child of a split. */
     SPLIT_REPORTS(9, Absent.IGNORED),
     /** A host tells another one that it lacks the child of a split, or has a replica of a dissolved group. */
-    GROUP_NOTICES(9, Absent.IGNORED);
+    GROUP_NOTICES(9, Absent.IGNORED),
+    /** A follower keeps resting while it stores entries. */
+    LASTING_RESTS(9, Absent.IGNORED),
+    /** The short messages with which groups link, rest and report travel as rows of a list. */
+    MESSAGE_LISTS(9, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

@@ -12,9 +12,11 @@ import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.codec.sbe.peer.MessageListDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
+import io.balsa.codec.sbe.peer.SnapshotPartEncoder;
 import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
@@ -105,6 +107,7 @@ public final class PeerMessage {
                     WakeDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
             case SplitStatusDecoder.TEMPLATE_ID -> Feature.SPLIT_REPORTS.sinceVersion();
             case InvitationDecoder.TEMPLATE_ID, DissolvedDecoder.TEMPLATE_ID -> Feature.GROUP_NOTICES.sinceVersion();
+            case MessageListDecoder.TEMPLATE_ID -> Feature.MESSAGE_LISTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };
@@ -125,6 +128,11 @@ public final class PeerMessage {
     public static int maxAppendLength(final int maxAppendBytes, final int maxPayloadLength) {
         final int entriesLength = Math.max(maxAppendBytes, EntryFrame.alignedLength(maxPayloadLength));
         return Math.addExact(BLOCK_OFFSET + AppendRequestEncoder.BLOCK_LENGTH, entriesLength);
+    }
+
+    /** Returns the length in bytes of a message with a part of a snapshot of this length. */
+    public static int maxPartLength(final int partLength) {
+        return Math.addExact(BLOCK_OFFSET + SnapshotPartEncoder.BLOCK_LENGTH, partLength);
     }
 
     private static int uint16(final DirectBuffer buffer, final int offset) {

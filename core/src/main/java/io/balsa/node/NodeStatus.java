@@ -6,6 +6,7 @@ import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogUsage;
+import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
@@ -114,17 +115,17 @@ public final class NodeStatus {
 
     /** Returns the number of log syncs. */
     public long syncs() {
-        return published.get(Figure.SYNCS);
+        return published.ofSyncs(LogSyncAgent::syncCount);
     }
 
     /** Returns the number of log syncs that took longer than 10 ms. */
     public long slowSyncs() {
-        return published.get(Figure.SLOW_SYNCS);
+        return published.ofSyncs(LogSyncAgent::slowSyncCount);
     }
 
     /** Returns the total duration of the syncs that took longer than 10 ms, in nanoseconds. */
     public long slowSyncNs() {
-        return published.get(Figure.SLOW_SYNC_NS);
+        return published.ofSyncs(LogSyncAgent::slowSyncNs);
     }
 
     /**

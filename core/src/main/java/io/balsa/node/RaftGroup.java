@@ -6,7 +6,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.host.HostedGroup;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -77,28 +76,19 @@ public final class RaftGroup {
     /** See {@link RaftNode#addLeadershipListener}. */
     public void addLeadershipListener(final LeadershipListener listener) {
         replica().leadership().add(listener);
-        parts().schedule().wakeUp();
     }
 
     /** See {@link RaftNode#changeMembership}. A new member must {@link RaftHost#join} the group first. */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        final CompletableFuture<Membership> done = parts().adminRequests().changeMembership(change);
-        parts().schedule().wakeUp();
-        return done;
+        return replica().adminRequests().changeMembership(change);
     }
 
     /** See {@link RaftNode#transferLeadership}. */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        final CompletableFuture<Void> done = parts().adminRequests().transferLeadership(targetId);
-        parts().schedule().wakeUp();
-        return done;
+        return replica().adminRequests().transferLeadership(targetId);
     }
 
-    ReplicaParts parts() {
-        return replica().parts();
-    }
-
-    private Replica replica() {
+    Replica replica() {
         final Replica replica = group.replica();
         if (replica == null) {
             throw new IllegalStateException(

@@ -19,6 +19,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,8 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Reads the data directory, starts all groups in it, and opens the ports.
+     * Reads the data directory, opens the ports, and starts all stored groups. Returns after the last one; the first ones serve clients
+     * before that.
      *
      * @param machines returns a new, empty state machine for a group id. It is called whenever a replica starts, by one thread at a time, and
      *     may block. The host closes the state machines
@@ -100,6 +102,12 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
             final FatalErrorPolicy fatalErrors) {
         final RaftHost host = new RaftHost(environment, config, machines, fatalErrors);
         host.runner.start();
+        try {
+            host.parts.openGroups();
+        } catch (final Throwable e) {
+            CloseHelper.close(e::addSuppressed, host);
+            throw e;
+        }
         return host;
     }
 

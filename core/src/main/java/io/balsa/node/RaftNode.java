@@ -14,7 +14,7 @@ import io.balsa.node.host.HostRunner;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.host.InvokedAgents;
 import io.balsa.node.host.SoleGroup;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsConfig;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         this.config = config;
         group = new SoleGroup(environment, config, stateMachine, published -> new NodeStatus(published, threads));
         host = group.host();
-        runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close, () -> List.of(parts()));
+        runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close, () -> List.of(replica()));
     }
 
     /** Starts a node. If a fatal error occurs, the node writes the error to the event log and stops. */
@@ -133,7 +133,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /** Returns the highest index applied to the state machine. */
     public long appliedIndex() {
-        return parts().apply().appliedIndex();
+        return replica().applier().appliedIndex();
     }
 
     /**
@@ -220,8 +220,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         return host;
     }
 
-    ReplicaParts parts() {
-        return group.replica().parts();
+    Replica replica() {
+        return group.replica();
     }
 
     /**
@@ -232,7 +232,6 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      */
     public void addLeadershipListener(final LeadershipListener listener) {
         group.replica().leadership().add(listener);
-        host.arrivals().wakeUp();
     }
 
     /**
@@ -255,9 +254,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     including the commit of its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        final CompletableFuture<Membership> done = parts().adminRequests().changeMembership(change);
-        host.arrivals().wakeUp();
-        return done;
+        return replica().adminRequests().changeMembership(change);
     }
 
     /**
@@ -266,9 +263,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * @return completes on the thread of the duty cycle when the other node is leader, or with a {@link ChangeException}
      */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        final CompletableFuture<Void> done = parts().adminRequests().transferLeadership(targetId);
-        host.arrivals().wakeUp();
-        return done;
+        return replica().adminRequests().transferLeadership(targetId);
     }
 
     /** Waits until the node has stopped, because it was closed or because of a fatal error. */

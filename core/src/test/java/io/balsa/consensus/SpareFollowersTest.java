@@ -25,7 +25,7 @@ class SpareFollowersTest {
 
     private int cycleAfter(final long elapsedNs) {
         nowNs += elapsedNs;
-        spares.beforeDrain(nowNs);
+        spares.beforeDrain(nowNs, true);
         leader.drain();
         return spares.afterDrain();
     }

@@ -190,11 +190,11 @@ class ExceptionComparisonTest {
     }
 
     private long differences(final int nodeId) {
-        return cluster.node(nodeId).parts().counters().differentStates();
+        return cluster.node(nodeId).replica().counters().differentStates();
     }
 
     private long exceptions(final int nodeId) {
-        return cluster.node(nodeId).parts().apply().exceptions().totalCount();
+        return cluster.node(nodeId).replica().applier().exceptions().totalCount();
     }
 
     /** Counts sessions, commands and timers. Each command starts a timer. */

@@ -10,7 +10,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.replica.LaterMembers;
-import io.balsa.node.replica.leadership.LeadershipNotice;
+import io.balsa.node.settings.PartSettings;
 import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
@@ -221,7 +221,7 @@ class FirstElectionTest {
                         .ticks(
                                 settings.getInt(NodeSetting.ELECTION_TICKS),
                                 settings.getInt(NodeSetting.HEARTBEAT_TICKS))
-                        .leaseDurationNs(LeadershipNotice.leaseNs(settings))
+                        .leaseDurationNs(PartSettings.leaseNs(settings))
                         .build(),
                 state);
     }
@@ -240,7 +240,7 @@ class FirstElectionTest {
                 }
             }
             raft.tick();
-            election.tick();
+            election.tick(0);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.StatusProbe;
 import io.balsa.log.directory.CatchUpMark;
+import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.Allocation;
@@ -86,7 +87,7 @@ class FollowerQueryTest {
             final int emptiedId = 1 + leaderId % 5;
             final int stoppedId = 1 + emptiedId % 5;
             final ReplicaState memory =
-                    cluster.node(leaderId).parts().recovery().state();
+                    ((NodeStorage) cluster.node(leaderId).host().loops().get(0).storage()).state();
             Spin.until(
                     () -> cluster.doWork() >= 0 && memory.readPeers(file -> {}).getOrDefault(emptiedId, 0L) > 0);
             cluster.stop(stoppedId);

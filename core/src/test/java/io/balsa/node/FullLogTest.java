@@ -61,7 +61,7 @@ class FullLogTest {
             fill(cluster, client, SEGMENT_BYTES / 2);
             runTicks(cluster, 1_000);
 
-            cluster.node(1).parts().snapshots().want(0);
+            cluster.node(1).replica().snapshots().want(0);
             run(cluster, () -> cluster.node(1).status().snapshotIndex() > 0);
             runTicks(cluster, 100);
 

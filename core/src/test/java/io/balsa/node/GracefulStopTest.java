@@ -22,7 +22,7 @@ class GracefulStopTest {
                 new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> config.set(NodeSetting.TICK_MS, 1))) {
             Spin.until(() -> cluster.doWork() >= 0 && cluster.leaderId() != 0);
             final RaftNode leader = cluster.node(cluster.leaderId());
-            final RaftStatus raft = leader.parts().raft().status();
+            final RaftStatus raft = leader.replica().raft().status();
             Spin.until(() -> cluster.doWork() >= 0 && isAnybodyHeard(raft));
             Spin.until(() -> cluster.doWork() >= 0 && !isAnybodyHeard(raft));
             final int ticksBetween = leader.config().getInt(NodeSetting.ELECTION_TICKS);
@@ -31,9 +31,9 @@ class GracefulStopTest {
             }
             assertThat(isAnybodyHeard(raft)).isTrue();
 
-            leader.parts().gracefulStop().ask();
+            leader.replica().gracefulStop().ask();
             Spin.until(() ->
-                    cluster.doWork() >= 0 && !leader.parts().gracefulStop().isAsked());
+                    cluster.doWork() >= 0 && !leader.replica().gracefulStop().isAsked());
 
             assertThat(raft.leaderId()).isNotEqualTo(leader.config().nodeId());
         }
@@ -45,13 +45,13 @@ class GracefulStopTest {
         try (LocalCluster cluster = new LocalCluster(directory, 2, ThreadingMode.INVOKER, config -> {})) {
             Spin.until(() -> cluster.doWork() >= 0 && cluster.leaderId() != 0);
             final int leaderId = cluster.leaderId();
-            final GracefulStop gracefulStop = cluster.node(leaderId).parts().gracefulStop();
+            final GracefulStop gracefulStop = cluster.node(leaderId).replica().gracefulStop();
 
             gracefulStop.ask();
             Spin.until(() -> cluster.doWork() >= 0 && !gracefulStop.isAsked());
 
             final RaftStatus successor =
-                    cluster.node(3 - leaderId).parts().raft().status();
+                    cluster.node(3 - leaderId).replica().raft().status();
             assertThat(successor.leaderId()).isEqualTo(3 - leaderId);
             assertThat(successor.termAt(successor.commitIndex())).isEqualTo(successor.term());
         }

@@ -138,8 +138,8 @@ class GroupIsolationTest extends CountingHosts {
                 assertThat(countOf(good.submit(new byte[4096]))).isOne();
                 assertThat(countOf(good.query(new byte[4096]))).isOne();
             }
-            final long leftTick = good.parts().schedule().ticks();
-            Spin.until(() -> add(1, 0) > 0 && good.parts().schedule().ticks() > leftTick + 50);
+            final long leftTick = good.replica().schedule().ticks();
+            Spin.until(() -> add(1, 0) > 0 && good.replica().schedule().ticks() > leftTick + 50);
         } finally {
             released.complete(null);
         }

@@ -58,7 +58,7 @@ final class GuardedNodeTest {
         cluster.command(1, session, 24, KvLogins.asThisProcess(PUT));
 
         assertThat(cluster.node(1).status().lastIndex()).isEqualTo(lastIndex);
-        final LogCursor entry = cluster.node(1).parts().recovery().log().newCursor();
+        final LogCursor entry = cluster.node(1).replica().log().newCursor();
         entry.seek(lastIndex);
         assertThat(entry.next(lastIndex)).isTrue();
         assertThat(entry.payloadLength()).isLessThan(64);
@@ -136,7 +136,7 @@ final class GuardedNodeTest {
     }
 
     private boolean isTrusted(final int nodeId) {
-        return cluster.node(nodeId).parts().apply().rights().areRightsTrusted();
+        return cluster.node(nodeId).replica().applier().rights().areRightsTrusted();
     }
 
     private static byte[] request(final int operation, final int keyLength, final byte[] body) {

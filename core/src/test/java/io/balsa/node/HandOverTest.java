@@ -17,7 +17,7 @@ class HandOverTest {
     void shouldNotCancelATransferForALessUrgentReason(final Reason first, final Reason second, final int leaderId) {
         try (SteppedCluster cluster = new SteppedCluster(config -> {})) {
             cluster.lead(1);
-            final HandOver handOver = cluster.node(1).parts().handOver();
+            final HandOver handOver = new HandOver(cluster.node(1).replica().raft(), peerId -> false);
 
             assertThat(handOver.start(first, 2)).isZero();
             assertThat(handOver.start(second, 3)).isEqualTo(leaderId == 2 ? Refusal.TRANSFERRING : 0);

@@ -46,11 +46,11 @@ class LocalQueriesTest {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED)) {
             Spin.until(() -> cluster.leaderId() != 0);
             final RaftNode follower = cluster.node(cluster.leaderId() % 3 + 1);
-            final long before = follower.parts().apply().queryCount();
+            final long before = follower.replica().applier().queryCount();
 
             follower.query(bytes(0), ReadMode.LOCAL).join();
 
-            assertThat(follower.parts().apply().queryCount()).isEqualTo(before + 1);
+            assertThat(follower.replica().applier().queryCount()).isEqualTo(before + 1);
         }
     }
 

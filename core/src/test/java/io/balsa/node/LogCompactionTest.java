@@ -2,7 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
@@ -34,12 +34,12 @@ class LogCompactionTest {
         try (LocalCluster cluster = newCluster();
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             final RaftNode node = cluster.node(1);
-            final ReplicaParts parts = node.parts();
+            final Replica replica = node.replica();
             Spin.until(() -> {
                 cluster.doWork();
                 return client.step(100, 64) >= 0 && client.endedCount() == 100;
             });
-            final SnapshotStore store = parts.recovery().snapshots();
+            final SnapshotStore store = replica.local().store();
             // The node starts a snapshot, which waits for the snapshot thread.
             Spin.until(() -> {
                 node.host().dutyCycle().doWork();
@@ -48,7 +48,7 @@ class LogCompactionTest {
             });
             final long received = node.appliedIndex() + 1_000;
             try (SnapshotWriter writer = SnapshotWriter.create(
-                    store, store.nextHead(received, 1, parts.raft().membership()))) {
+                    store, store.nextHead(received, 1, replica.raft().membership()))) {
                 writer.publish();
             }
 
@@ -57,7 +57,7 @@ class LogCompactionTest {
             }
 
             assertThat(node.failure()).isNull();
-            assertThat(parts.recovery().log().firstIndex()).isLessThanOrEqualTo(node.appliedIndex() + 1);
+            assertThat(replica.log().firstIndex()).isLessThanOrEqualTo(node.appliedIndex() + 1);
         }
     }
 
@@ -79,8 +79,8 @@ class LogCompactionTest {
             });
 
             assertThat(node.failure()).isNull();
-            assertThat(node.parts().snapshots().newestIndex()).isGreaterThan(2_000);
-            assertThat(node.parts().recovery().log().firstIndex()).isGreaterThan(1_000);
+            assertThat(node.replica().snapshots().newestIndex()).isGreaterThan(2_000);
+            assertThat(node.replica().log().firstIndex()).isGreaterThan(1_000);
         }
     }
 
@@ -99,7 +99,7 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0
                     && cluster.node(loadingId).appliedIndex()
                             == cluster.node(leaderId).appliedIndex());
-            cluster.node(loadingId).parts().apply().snapshots().awaitRestore();
+            cluster.node(loadingId).replica().applier().snapshots().awaitRestore();
             cluster.stop(leaderId);
             cluster.start(awayId);
 
@@ -135,16 +135,16 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0 && client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
             cluster.start(awayId);
             final RaftNode node = cluster.node(awayId);
-            final ReplicaParts parts = node.parts();
-            final SnapshotStore store = parts.recovery().snapshots();
+            final Replica replica = node.replica();
+            final SnapshotStore store = replica.local().store();
             Spin.until(() -> cluster.doWork() >= 0 && store.newestIndex() > 0);
             final SnapshotFile installed = Objects.requireNonNull(store.latest());
             Spin.until(
-                    () -> node.host().dutyCycle().doWork() >= 0 && parts.apply().isAwaitingRestore());
+                    () -> node.host().dutyCycle().doWork() >= 0 && replica.applier().isAwaitingRestore());
             try (SnapshotWriter writer = SnapshotWriter.create(
                     store,
                     store.nextHead(
-                            installed.head().index() + NUMBERS, 1, parts.raft().membership()))) {
+                            installed.head().index() + NUMBERS, 1, replica.raft().membership()))) {
                 writer.publish();
             }
             assertThat(installed.path()).doesNotExist();
@@ -165,7 +165,7 @@ class LogCompactionTest {
             for (int i = 0; i < 100; i++) {
                 cluster.doWork();
             }
-            final SnapshotStore store = cluster.node(1).parts().recovery().snapshots();
+            final SnapshotStore store = cluster.node(1).replica().local().store();
             final SnapshotFile damaged = Objects.requireNonNull(store.latest());
             final long index = cluster.node(1).appliedIndex();
             // The next snapshot cannot be written, because a directory has its name.

@@ -17,10 +17,13 @@ import io.balsa.log.LogStore;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.members.MembershipRequests;
 import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.replica.peers.DirectPeers;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerIndexes;
 import io.balsa.node.replica.peers.PeerReports;
+import io.balsa.node.replica.peers.Peers;
 import io.balsa.node.replica.peers.Zones;
+import io.balsa.node.replica.turn.Schedule;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,8 +53,9 @@ class MembershipRequestsTest {
 
     private MembershipRequests requestsOf(final Raft leader, final IntPredicate connected) {
         final PeerIndexes indexes = new PeerIndexes(1, doingNothing(ReplicaState.class));
-        final PeerReports reports = new PeerReports(config, leader, indexes, new Zones(config, leader), 0);
-        final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports));
+        final Peers peers = new DirectPeers(1);
+        final PeerReports reports = new PeerReports(config, leader, indexes, new Zones(config, leader), 0, doingNothing(Schedule.class), peers);
+        final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports, peers));
         return new MembershipRequests(
                 config, leader, doingNothing(LogStore.class), config::members, connected, nodeId -> false, rule);
     }
@@ -59,7 +63,7 @@ class MembershipRequestsTest {
     private static <T> T doingNothing(final Class<T> type) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> Map.of(
-                                boolean.class, true, Map.class, Map.of())
+                                boolean.class, true, long.class, 0L, Map.class, Map.of())
                         .get(method.getReturnType())));
     }
 

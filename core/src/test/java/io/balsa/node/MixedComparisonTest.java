@@ -39,7 +39,7 @@ class MixedComparisonTest {
             assertThatThrownBy(() -> client.command(0L)).hasMessageContaining("threw an exception");
 
             try (RaftNode third = launch(3, members, ProtocolVersions.NONE)) {
-                while (third.parts().counters().comparedIndex() < 100) {
+                while (third.replica().counters().comparedIndex() < 100) {
                     assertThat(client.command(1L)).isEqualTo(1);
                 }
             }

@@ -63,6 +63,6 @@ class NewMemberZoneTest {
     }
 
     private RaftStatus raft(final int nodeId) {
-        return cluster.node(nodeId).parts().raft().status();
+        return cluster.node(nodeId).replica().raft().status();
     }
 }

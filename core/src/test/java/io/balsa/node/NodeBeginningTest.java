@@ -86,7 +86,7 @@ class NodeBeginningTest {
                 cluster.start(1);
 
                 run(cluster, () -> cluster.machine(1).count() == FEW);
-                run(cluster, () -> cluster.node(1).parts().raft().status().mayVote());
+                run(cluster, () -> cluster.node(1).replica().raft().status().mayVote());
                 assertThat(originOf(cluster, 1)).isEqualTo(originOf(cluster, 2)).isNotZero();
             }
         }
@@ -106,12 +106,12 @@ class NodeBeginningTest {
 
             empty(1);
             cluster.start(1);
-            run(cluster, () -> !cluster.node(1).parts().raft().status().mayVote());
+            run(cluster, () -> !cluster.node(1).replica().raft().status().mayVote());
             cluster.stop(2);
             empty(2);
             cluster.start(2);
 
-            run(cluster, () -> cluster.node(1).parts().raft().status().mayVote());
+            run(cluster, () -> cluster.node(1).replica().raft().status().mayVote());
             assertThat(cluster.node(1).status().lastIndex()).isBetween((long) FEW, (long) MORE);
             assertThat(originOf(cluster, 1)).isEqualTo(originOf(cluster, 3));
         }
@@ -263,7 +263,7 @@ class NodeBeginningTest {
             writeAll(cluster, 2_000);
             final long oldOrigin = originOf(cluster, 1);
             cluster.start(3);
-            while (cluster.node(3).parts().raft().status().pendingSnapshotIndex() == 0) {
+            while (cluster.node(3).replica().raft().status().pendingSnapshotIndex() == 0) {
                 stepWithoutDiskWork(cluster, 3);
             }
             List.of(1, 2, 3).forEach(cluster::stop);

@@ -191,7 +191,7 @@ class NodeFullDiskTest {
             run(cluster, () -> client.step(10, 10) >= 0 && client.endedCount() == 10);
             final int leaderId = cluster.leaderId();
             final int slowId = leaderId % 3 + 1;
-            final LogStore kept = ((QueuedLog) cluster.node(leaderId).parts().log()).files();
+            final LogStore kept = ((QueuedLog) cluster.node(leaderId).replica().log()).files();
             cluster.stop(slowId);
             run(cluster, () -> client.step(10_000, 64) >= 0 && kept.baseIndex() > 1_000);
             cluster.start(slowId);
@@ -230,7 +230,7 @@ class NodeFullDiskTest {
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             run(cluster, () -> client.step(1_000, 10) >= 0 && client.endedCount() == 1_000);
             final int fullId = cluster.leaderId() % 3 + 1;
-            final LogStore log = ((QueuedLog) cluster.node(fullId).parts().log()).files();
+            final LogStore log = ((QueuedLog) cluster.node(fullId).replica().log()).files();
             disks[fullId - 1].limitTo(disks[fullId - 1].usedBytes() + segmentBytes / 2);
             run(
                     cluster,
@@ -428,7 +428,7 @@ class NodeFullDiskTest {
                 run(cluster, () -> client.step(Integer.MAX_VALUE, 10) >= 0 && client.failedCount() > 0);
             }
             // The remaining space is less than a command. The first entries of leaders use it.
-            while (((QueuedLog) cluster.node(1).parts().log()).files().canTake(EntryFrame.alignedLength(0))) {
+            while (((QueuedLog) cluster.node(1).replica().log()).files().canTake(EntryFrame.alignedLength(0))) {
                 run(cluster, () -> cluster.leaderId() != 0);
                 final int leaderId = cluster.leaderId();
                 final CompletableFuture<Void> done = cluster.node(leaderId).transferLeadership(leaderId % 3 + 1);

@@ -10,6 +10,7 @@ import io.balsa.log.directory.CatchUpMark;
 import io.balsa.log.directory.DirectoryInspector;
 import io.balsa.log.directory.HardStateSlot;
 import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.directory.NodeStorage;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Folders;
 import io.balsa.testing.Thorough;
@@ -143,10 +144,7 @@ class NodeOldCopyTest {
             change(cluster, Operation.ADD_VOTER);
             run(
                     cluster,
-                    () -> cluster.node(1)
-                                    .parts()
-                                    .recovery()
-                                    .state()
+                    () -> ((NodeStorage) cluster.node(1).host().loops().get(0).storage()).state()
                                     .readPeers(file -> {})
                                     .getOrDefault(2, 0L)
                             > 0);
@@ -158,7 +156,7 @@ class NodeOldCopyTest {
 
             final CompletableFuture<?> done =
                     cluster.node(1).changeMembership(MembershipChange.of(Operation.ADD_VOTER, 2));
-            run(cluster, () -> cluster.node(1).parts().raft().membership().isVoter(2));
+            run(cluster, () -> cluster.node(1).replica().raft().membership().isVoter(2));
 
             assertThat(done).isNotDone();
             assertThat(isMarked(2)).isFalse();

@@ -227,12 +227,12 @@ class NodeSnapshotTest {
             fullId.set(awayId);
             cluster.start(awayId);
             final RaftNode away = cluster.node(awayId);
-            Spin.until(() -> away.parts().snapshots().newestIndex() > 0);
+            Spin.until(() -> away.replica().snapshots().newestIndex() > 0);
             final int refusedBefore = refusedCount.get();
             Spin.until(() -> refusedCount.get() > refusedBefore || away.failure() != null);
 
             assertThat(away.failure()).isNull();
-            final long snapshotIndex = away.parts().snapshots().newestIndex();
+            final long snapshotIndex = away.replica().snapshots().newestIndex();
             // A leader deletes old entries whenever it takes a snapshot, so it needs new commands for that.
             Spin.until(() -> client.step(client.endedCount() + 64, 64) >= 0
                     && cluster.node(leaderId).status().firstIndex() > snapshotIndex + 1);
@@ -262,9 +262,8 @@ class NodeSnapshotTest {
             cluster.stop(awayId);
             Spin.until(() -> cluster.doWork() >= 0 && client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
             final SnapshotFile newest = Objects.requireNonNull(cluster.node(cluster.leaderId())
-                    .parts()
-                    .recovery()
-                    .snapshots()
+                    .replica()
+                    .local().store()
                     .latest());
             final SimDisk renewed = new SimDisk();
             disks[awayId - 1] = renewed;

@@ -51,7 +51,7 @@ class PreferredLeaderTest {
 
         cluster.cutOff(PREFERRED_ID, true);
         // The last node wins the election, because the next one starts none.
-        cluster.node(nextId).parts().raft().configure(patient(nextId));
+        cluster.node(nextId).replica().raft().configure(patient(nextId));
         cluster.await(() -> leaderId() == lastId);
         steps(2 * stepsPerTimeout);
 
@@ -161,7 +161,7 @@ class PreferredLeaderTest {
     }
 
     private RaftConfig patient(final int nodeId) {
-        final RaftConfig config = cluster.node(nodeId).parts().raft().status().config();
+        final RaftConfig config = cluster.node(nodeId).replica().raft().status().config();
         return config.toBuilder()
                 .ticks(config.electionTicks(), 1 << 30, config.heartbeatTicks())
                 .build();

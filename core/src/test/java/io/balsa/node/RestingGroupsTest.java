@@ -244,14 +244,13 @@ class RestingGroupsTest {
             settle();
 
             assertThat(client.replies).containsExactly(ResponseStatus.OK);
+            assertThat(sentMessages() - before).as("append and reply per follower").isEqualTo(4);
+            run(1);
             assertThat(areAllLed()).as("applied everywhere").isTrue();
+            run(20 * BEAT_TICKS - 1);
             assertThat(sentMessages() - before)
-                    .as("append, reply and rest per follower")
-                    .isEqualTo(6);
-            run(20 * BEAT_TICKS);
-            assertThat(sentMessages() - before)
-                    .as("then one report and the beats per link")
-                    .isEqualTo(6 + 6 * (1 + 20));
+                    .as("then the commit index per follower, and one report and the beats per link")
+                    .isEqualTo(4 + 2 + 6 * (1 + 20));
         }
     }
 

@@ -76,7 +76,7 @@ class SmallDiskTest {
             takeSnapshot(cluster, leaderId);
             cluster.start(lateId);
             // The node starts with enough space. Otherwise, it would take a snapshot for that reason.
-            run(cluster, () -> cluster.node(lateId).parts().raft().status().pendingSnapshotIndex() > 0);
+            run(cluster, () -> cluster.node(lateId).replica().raft().status().pendingSnapshotIndex() > 0);
 
             leaveRoom(lateId, STATE_BYTES / 4);
 
@@ -121,7 +121,7 @@ class SmallDiskTest {
     }
 
     private static void want(final LocalCluster cluster, final int nodeId) {
-        cluster.node(nodeId).parts().snapshots().want(0);
+        cluster.node(nodeId).replica().snapshots().want(0);
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {

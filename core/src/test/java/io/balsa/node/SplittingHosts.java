@@ -58,7 +58,6 @@ abstract class SplittingHosts {
         return hosts.host(hostId)
                 .find(groupId)
                 .replica()
-                .parts()
                 .raft()
                 .status()
                 .mayVote();

@@ -138,12 +138,12 @@ class StateComparisonTest {
         for (int i = 0; i < counts.length; i++) {
             final int nodeId = i + 1;
             final long expected = counts[i];
-            cluster.await(() -> cluster.node(nodeId).parts().counters().differentStates() == expected);
+            cluster.await(() -> cluster.node(nodeId).replica().counters().differentStates() == expected);
         }
     }
 
     private long comparedIndex(final int nodeId) {
-        return cluster.node(nodeId).parts().counters().comparedIndex();
+        return cluster.node(nodeId).replica().counters().comparedIndex();
     }
 
     private void restart(final int nodeId, final StateMachine machine) {

@@ -354,7 +354,7 @@ final class SteppedCluster implements AutoCloseable {
                         && node.raft().role() == Role.LEADER
                         && node.raft().commitIndex() == node.raft().lastIndex()
                         // The port would take a reply to an earlier command for the next answer.
-                        && !node.node().parts().apply().isLent()) {
+                        && !node.node().replica().applier().isLent()) {
                     return node;
                 }
             }

@@ -14,7 +14,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvTxn;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.ProtocolVersions;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.requests.LeaderClock;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.TimedStateMachine;
@@ -119,10 +119,10 @@ class TimersTest {
             final CompletableFuture<Long> scheduled = client.commandAsync(DELAY_MS);
             Spin.until(() -> node.doWork() >= 0 && scheduled.isDone());
             assertThat(scheduled).isCompleted();
-            final ReplicaParts parts = node.parts();
+            final Replica replica = node.replica();
             final MemoryLogStore log = new MemoryLogStore(1_024, 1_024);
             final LeaderClock clock =
-                    new LeaderClock(() -> 9_000, parts.raft(), log, parts.features(), parts.apply(), null, machine);
+                    new LeaderClock(() -> 9_000, replica.raft(), log, replica.features(), replica.applier(), null, machine, 10);
 
             log.fill();
             clock.startCycle();

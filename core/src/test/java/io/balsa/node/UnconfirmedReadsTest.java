@@ -76,7 +76,7 @@ class UnconfirmedReadsTest {
             Spin.until(() -> cluster.doWork() + client.step(10, 10) >= 0 && client.endedCount() == 10);
             leaderId = cluster.leaderId();
             disks[2 - leaderId].leaveRoom(0);
-            final Raft leader = cluster.node(leaderId).parts().raft();
+            final Raft leader = cluster.node(leaderId).replica().raft();
             final int[] stuckCycles = {0};
             Spin.until(() -> {
                 cluster.doWork();

@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
 import io.balsa.node.replica.peers.PeerDispatcher;
 import io.balsa.node.replica.peers.PeerPublisher;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public class PeerMessageBenchmark {
         final NetworkCounters counters = new NetworkCounters();
         final int maxAppendBytes = Math.max(1 << 12, 2 * batch * payloadBytes + (batch << 7));
         final int maxMessage =
-                PeerPublisher.maxMessageLength(maxAppendBytes, sent.log().maxPayloadLength());
+                PeerMessage.maxAppendLength(maxAppendBytes, sent.log().maxPayloadLength());
         final NoSnapshots others = new NoSnapshots();
         final PeerDispatcher dispatcher = new PeerDispatcher(follower, received.log(), others, others, 0, counters);
         publisher =

@@ -5,6 +5,7 @@ import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerAddress;
+import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.ReadyKeys;
 import io.balsa.network.Transport;
@@ -65,7 +66,7 @@ final class TransportPair implements AutoCloseable {
         log.log().flush();
         final int maxAppendBytes = Math.max(1 << 12, 2 * batch * payloadBytes + (batch << 7));
         final int maxMessage =
-                PeerPublisher.maxMessageLength(maxAppendBytes, log.log().maxPayloadLength());
+                PeerMessage.maxAppendLength(maxAppendBytes, log.log().maxPayloadLength());
         if (tcp) {
             final InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             final TcpTransport called =

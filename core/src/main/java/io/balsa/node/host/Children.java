@@ -111,9 +111,7 @@ final class Children implements SplitHost {
             return Parent.UNKNOWN;
         }
         final HostedGroup parent = groups.find(descent.parentId());
-        return parent != null
-                        && parent.isRunning()
-                        && Objects.requireNonNull(parent.replica()).approaches(descent.index())
+        return parent != null && parent.approaches(descent.index())
                 ? Parent.APPROACHING
                 : Parent.INTACT;
     }

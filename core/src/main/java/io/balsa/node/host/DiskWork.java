@@ -110,7 +110,7 @@ final class DiskWork {
                 stalledTicks = 0;
                 replicas.forEach(replica -> {
                     // On a full disk, a leader whose entries are durable can still answer queries.
-                    final Raft raft = replica.parts().raft();
+                    final Raft raft = replica.raft();
                     if (!isOutOfRoom || raft.status().persistedIndex() < raft.lastIndex()) {
                         replica.onSyncStalled(forNs);
                     }

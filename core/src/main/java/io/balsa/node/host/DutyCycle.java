@@ -75,26 +75,22 @@ public final class DutyCycle implements Agent {
         int work = pace.takeInArrivals(isPending, replicas.drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
         work += chores.doWork();
-        work += replicas.takeInApplied();
         work += peers.doWork(nowNs);
         work += clients.beginCycle(nowNs, pace.wasIdle());
-        work += rest.endOn(replicas.submit(clients, nowNs), nowNs);
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
-        // Syncs and ticks have made further replicas ready.
-        work += rest.endOn(replicas.submit(clients, nowNs), nowNs);
         rest.update(nowNs);
 
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
-        work += replicas.drain(nowNs);
+        work += replicas.drain(clients, nowNs);
+        rest.endOn(replicas.submittedWork(), nowNs);
         peers.flush();
         work += disk.startSync();
         work += rest.endOn(replicas.apply(nowNs), nowNs);
         work += clients.answer(nowNs);
-        replicas.onAnswersSent();
+        replicas.endCycle();
         work += rest.endOn(disk.doWorkInline(), nowNs);
-        replicas.endTurns(nowNs, disk.sync());
         peers.flush();
         return work;
     }

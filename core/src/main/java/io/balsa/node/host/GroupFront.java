@@ -15,10 +15,10 @@ record GroupFront(Replica replica, Supplier<StatusSource> status) implements Sta
 
     @Override
     public long logOrigin() {
-        return replica.parts().status().get(Figure.LOG_ORIGIN);
+        return replica.status().get(Figure.LOG_ORIGIN);
     }
 
     boolean isMember(final int nodeId) {
-        return replica.parts().status().membership().contains(nodeId);
+        return replica.status().membership().contains(nodeId);
     }
 }

@@ -19,9 +19,11 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.Agent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills a {@link Host} with the loops and groups of a {@code RaftHost}.
@@ -36,9 +38,11 @@ public final class GroupHost {
     private final Groups groups;
     private final HostDesk desk;
     private final List<Metric> metrics;
+    /** Null when the groups are open. */
+    private @Nullable StoredGroups stored;
 
     /**
-     * Recovers all groups and opens the ports. The host closes the environment, even if this fails.
+     * Reads the logs and opens the ports; {@link #openGroups} follows. The host closes the environment, even if this fails.
      *
      * @param view creates the status that applications see
      */
@@ -69,13 +73,12 @@ public final class GroupHost {
                     .layout()
                     .afterRepair(() -> loops.forEach(loop -> loop.log().onRepaired()));
             groups = resources.add(new Groups(host, loops, tasks, machines, view));
-            final List<Runnable> lastSteps = groups.recover();
+            stored = groups.listStored();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
             if (config.tls().mode() != TlsMode.OFF && config.adminUsers().isEmpty()) {
                 NodeEvents.administratorsUnset(config.nodeId());
             }
             openPorts();
-            lastSteps.forEach(Runnable::run);
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
             desk = new RemoteAdmin(config, groups, process);
             host.clientPort().useDesk(desk);
@@ -124,6 +127,13 @@ public final class GroupHost {
         host.addresses().connect(first.router(), port);
         loops.forEach(loop -> loop.connectClients(first, groups::onLoopEnded));
         host.applyThreads().forEach(thread -> host.watch(thread.scratch().running(), null));
+    }
+
+    /** Opens the stored groups, after the threads of the host have started. Without threads, the caller does the work of the loops. */
+    public void openGroups() {
+        final StoredGroups waiting = Objects.requireNonNull(stored);
+        stored = null;
+        waiting.open(loop -> host.config().threadingMode() == ThreadingMode.INVOKER ? loop::runNow : loop);
     }
 
     private void wakeWorker() {

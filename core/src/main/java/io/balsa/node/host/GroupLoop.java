@@ -12,13 +12,20 @@ import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
+import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.ReplicaBuilder;
+import io.balsa.node.replica.ReplicaSplits;
+import io.balsa.node.replica.SplitHost;
+import io.balsa.node.replica.StartingState;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.PeerRouter;
+import io.balsa.node.replica.peers.ReplicaLinks;
+import io.balsa.node.replica.requests.SessionOwners;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotThread;
+import io.balsa.node.status.StageRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +45,10 @@ final class GroupLoop implements Chores, Executor {
     private static final long TOMBSTONE_BYTES = 160;
 
     /** A stopped replica whose state machine another thread may still use. */
-    private record Closing(ReplicaParts parts, CompletableFuture<Void> done) {
+    private record Closing(Replica replica, CompletableFuture<Void> done) {
         boolean tryFinish() {
-            final boolean isApplyClosed = parts.apply().tryClose();
-            return parts.snapshots().tryClose() && isApplyClosed && done.complete(null);
+            final boolean isApplyClosed = replica.applier().tryClose();
+            return replica.snapshots().tryClose() && isApplyClosed && done.complete(null);
         }
     }
 
@@ -84,7 +91,7 @@ final class GroupLoop implements Chores, Executor {
                 isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
         fitness = new LoopFitness(host.environment().clock(), calls, PartSettings.electionTimeoutNs(config));
         router = new PeerRouter(
-                config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters());
+                config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters(), loop.replicas()::fail);
     }
 
     /** Opens the sockets on the first loop, or a way to them on a further loop. */
@@ -129,31 +136,39 @@ final class GroupLoop implements Chores, Executor {
         return null;
     }
 
+    /** Creates the state of a replica. The caller loads its snapshot, and then calls {@link #start}. */
+    StartingState prepare(final HostedGroup group, final NodeRecovery recovery) {
+        final StartingState state = new StartingState(host.config(), recovery, group.machine(), loop.services().forGroup(group.id));
+        group.onPrepared(state);
+        return state;
+    }
+
     /**
      * Starts a replica.
      *
+     * @param split the split that has written the group's first snapshot, or null
      * @return the last step, for the first loop, which opens the group to clients
      */
-    Runnable start(final HostedGroup group, final NodeRecovery recovery) {
+    Runnable start(final HostedGroup group, final StartingState state, final SplitHost children, final @Nullable NewGroup split) {
         final NodeConfig config = host.config();
-        final HostServices services = loop.services().forGroup(group.id);
+        final HostServices services = state.services();
         final Slot slot = loop.replicas().newSlot();
-        final ReplicaParts parts = new ReplicaParts(
+        final ReplicaLinks links = router.newLinks(group.id);
+        final ReplicaBuilder builder = new ReplicaBuilder(
                 config,
-                new GroupSeat(group.id, group.firstMembers(), slot),
+                new GroupSeat(group.id, group.firstMembers(), slot, links, group.published, new StageRecorder(services.stageTimes())),
                 PartSettings.raftConfig(config, host.environment()),
-                recovery,
-                recovery.openOrigin(host.environment()::nextRandom),
-                group.machine(),
-                group.published,
-                services);
-        final Replica replica = new Replica(parts, services, parts.attach(router, services));
-        parts.apply().state().users().useConnections(connectionId -> host.clientPort()
-                .userOf(connectionId));
-        parts.apply().state().users().limitAdministrators(host.config().adminUsers());
+                state,
+                state.recovery().openOrigin(host.environment()::nextRandom));
+        builder.peerIndexes().storeAtOnce();
+        final ReplicaSplits splits = builder.allowSplits(links, children, split);
+        final Replica replica = builder.start(AnnouncementHandler.NONE);
+        replica.applier().state().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
+        replica.applier().state().users().limitAdministrators(config.adminUsers());
         loop.replicas().add(slot, replica);
         group.published.share(fitness);
-        group.onStarted(replica);
+        group.published.useSync(log.sync());
+        group.onStarted(replica, splits);
         return () -> serve(group, replica, services.replies());
     }
 
@@ -161,12 +176,12 @@ final class GroupLoop implements Chores, Executor {
         final ClientPort port = host.clientPort();
         final GroupFront front = new GroupFront(
                 replica,
-                () -> new StatusReplies(replica.parts(), loop.services(), group.status(), log.sync(), port::counters));
+                () -> new StatusReplies(host.config(), replica, loop.services(), group.status(), log.sync(), port::counters));
         port.addGroup(new ServedGroup(
                 group.id,
                 loop.ingress().forGroup(group.id),
                 front,
-                replica.sessionOwners(),
+                new SessionOwners(host.config(), host.environment().clock(), replica.applier(), replica.log()),
                 front::isMember,
                 questions));
         // The port has ignored what the replica reported before.
@@ -185,7 +200,7 @@ final class GroupLoop implements Chores, Executor {
             replica.close();
         }
         final CompletableFuture<Void> done = new CompletableFuture<>();
-        closing.add(new Closing(replica.parts(), done));
+        closing.add(new Closing(replica, done));
         return done;
     }
 
@@ -199,6 +214,16 @@ final class GroupLoop implements Chores, Executor {
     @Override
     public void execute(final Runnable task) {
         tasks.execute(task);
+    }
+
+    /** Runs a task on this thread. The loop must not be running. */
+    void runNow(final Runnable task) {
+        events().attach();
+        try {
+            task.run();
+        } finally {
+            events().detach();
+        }
     }
 
     @Override

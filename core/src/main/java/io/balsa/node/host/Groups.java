@@ -1,8 +1,6 @@
 package io.balsa.node.host;
 
-import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.disk.StorageException;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
@@ -10,30 +8,19 @@ import io.balsa.log.state.OriginMark;
 import io.balsa.monitoring.Callbacks;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
-import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.GroupAdmin;
 import io.balsa.node.replica.NewGroup;
-import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
-import io.balsa.node.replica.ReplicaSplits;
+import io.balsa.node.replica.StartingState;
 import io.balsa.node.replica.peers.Descent;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
-import io.balsa.snapshot.SnapshotDisk;
-import io.balsa.snapshot.SnapshotReader;
-import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -56,27 +43,22 @@ import org.jspecify.annotations.Nullable;
 public final class Groups implements GroupAdmin, AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
-        ELECTIONS(parts -> parts.counters().termsLed()),
-        EXCEPTIONS(parts -> parts.apply().exceptions().totalCount());
+        ELECTIONS(replica -> replica.counters().termsLed()),
+        EXCEPTIONS(replica -> replica.applier().exceptions().totalCount());
 
-        private final ToLongFunction<ReplicaParts> counter;
+        private final ToLongFunction<Replica> counter;
 
-        Total(final ToLongFunction<ReplicaParts> counter) {
+        Total(final ToLongFunction<Replica> counter) {
             this.counter = counter;
         }
 
         long of(final HostedGroup group) {
             final Replica replica = group.replica();
-            return replica == null ? 0 : counter.applyAsLong(replica.parts());
+            return replica == null ? 0 : counter.applyAsLong(replica);
         }
     }
 
-    private record OpenFolder(
-            SnapshotStore snapshots, @Nullable DiskState state) {}
-
     private final NavigableMap<Integer, HostedGroup> listed = new ConcurrentSkipListMap<>();
-    /** The groups whose state machine may be open, including those that are being created or removed. */
-    private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
     /** The loops of the groups and tombstones that were created with another number of loops. */
     private final Int2IntHashMap earlierLoops = new Int2IntHashMap(-1);
 
@@ -84,12 +66,14 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private final Host host;
     private final List<GroupLoop> loops;
     private final Executor worker;
-    private final IntFunction<? extends StateMachine> machines;
     private final Function<PublishedStatus, NodeStatus> view;
     private final GroupOperations operations;
     private final GroupFolders folders;
     private final Children children;
-    private final SnapshotDisk snapshotDisk;
+    private final GroupStarts starts;
+    /** Completes when the stored groups are open. */
+    private final CompletableFuture<Void> whenOpen = new CompletableFuture<>();
+
     private final int nodeId;
     /** Only the worker uses this. */
     private int unclosedRemovals;
@@ -103,18 +87,13 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         this.host = host;
         this.loops = loops;
         this.worker = worker;
-        this.machines = machines;
         this.view = view;
         final NodeConfig config = host.config();
         nodeId = config.nodeId();
         operations = new GroupOperations(nodeId);
         folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
         children = new Children(this, folders, nodeId);
-        snapshotDisk = new SnapshotDisk(
-                host.environment().disk(),
-                config.dataDirectory(),
-                loops.get(0).log().identity(),
-                PartSettings.snapshotConfig(config));
+        starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children);
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
             loop.replicas().allowGroups(this::onFailure);
@@ -138,35 +117,21 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return loops.get(loopNumberOf(groupId));
     }
 
-    /** Starts the stored groups on this thread, before the loops run. Returns the steps that open them to clients. */
-    List<Runnable> recover() {
-        final List<Runnable> lastSteps = new ArrayList<>();
+    /** Lists the stored groups, before the loops run. The result opens them. */
+    StoredGroups listStored() {
+        final List<StoredGroups.Stored> stored = new ArrayList<>();
         for (final GroupLoop loop : loops) {
-            loop.events().attach();
-            try {
-                for (final int groupId : loop.log().groupIds()) {
-                    recover(loop.log().open(groupId), lastSteps);
-                }
-            } finally {
-                loop.events().detach();
+            final int[] groupIds = loop.log().groupIds();
+            loop.router().onRecovering(groupIds.length);
+            for (final int groupId : groupIds) {
+                final ReplicaStorage storage = loop.log().open(groupId);
+                final HostedGroup group = newGroup(groupId, Membership.ofVoters(storage.firstMembers()));
+                group.onStored(storage);
+                listed.put(groupId, group);
+                stored.add(new StoredGroups.Stored(group, storage, storage.log().baseIndex()));
             }
         }
-        return lastSteps;
-    }
-
-    private void recover(final ReplicaStorage storage, final List<Runnable> lastSteps) {
-        final HostedGroup group = newGroup(storage.groupId(), Membership.ofVoters(storage.firstMembers()));
-        group.onStored(storage);
-        listed.put(group.id, group);
-        try {
-            createMachine(group);
-            lastSteps.add(start(
-                    group, storage, openFolder(group, storage, storage.log().baseIndex()), null));
-        } catch (final VirtualMachineError e) {
-            throw e;
-        } catch (final Throwable e) {
-            report(group, e);
-        }
+        return new StoredGroups(stored, starts, loops, whenOpen);
     }
 
     @Override
@@ -191,9 +156,11 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return inTurn(groupId, () -> add(groupId, members, true, origin));
     }
 
-    /** Runs an operation on the loop of a group, after all earlier ones for that group. */
+    /** Runs an operation on the loop of a group, after all earlier ones for that group, and after the stored groups are open. */
     CompletableFuture<Void> inTurn(final int groupId, final Supplier<CompletableFuture<Void>> steps) {
-        return operations.add(groupId, loopOf(groupId), steps);
+        final GroupLoop loop = loopOf(groupId);
+        return operations.add(
+                groupId, loop, whenOpen.isDone() ? steps : () -> whenOpen.thenComposeAsync(none -> steps.get(), loop));
     }
 
     boolean isChanging(final int groupId) {
@@ -271,7 +238,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     CompletableFuture<Void> add(
             final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
         return CompletableFuture.runAsync(
-                        () -> reporting("the factory of state machines", group, () -> createMachine(group)), worker)
+                        () -> reporting("the factory of state machines", group, () -> starts.createMachine(group)), worker)
                 .thenComposeAsync(
                         none -> {
                             if (!group.loop.log().contains(group.id)) {
@@ -289,19 +256,25 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final long baseIndex = storage.log().baseIndex();
         return group.loop
                 .whenDurable()
-                .thenApplyAsync(none -> openFolder(group, storage, baseIndex), worker)
-                .thenApplyAsync(folder -> start(group, storage, folder, split), group.loop)
+                .thenApplyAsync(none -> starts.openFolder(group, storage, baseIndex), worker)
+                .thenApplyAsync(folder -> {
+                            final StartingState state = starts.prepare(group, storage, folder, split);
+                            state.load();
+                            final Runnable serve = starts.start(group, state, split);
+                            listed.put(group.id, group);
+                            return serve;
+                        }, group.loop)
                 .thenAcceptAsync(Runnable::run, loops.get(0));
     }
 
     /** Ends an addition that has failed. If the log already has the group, it stays as a failed group. */
     private CompletableFuture<Void> abandon(final HostedGroup group, final Throwable error) {
         if (group.loop.log().contains(group.id)) {
-            report(group, error);
+            starts.report(group, error);
             listed.put(group.id, group);
             return CompletableFuture.failedFuture(error);
         }
-        return CompletableFuture.runAsync(() -> closeMachine(group), worker)
+        return CompletableFuture.runAsync(() -> starts.closeMachine(group), worker)
                 .thenCompose(none -> CompletableFuture.failedFuture(error));
     }
 
@@ -335,56 +308,6 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final PublishedStatus published =
                 new PublishedStatus(host.config(), host.environment().clock());
         return new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
-    }
-
-    private void createMachine(final HostedGroup group) {
-        group.onMachine(machines.apply(group.id));
-        opened.put(group.id, group);
-    }
-
-    private OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
-        final SnapshotStore snapshots = SnapshotStore.open(snapshotDisk, storage.directory(), baseIndex);
-        if (!(group.machine() instanceof DiskStateMachine machine)) {
-            return new OpenFolder(snapshots, null);
-        }
-        try {
-            snapshots.createDirectory();
-        } catch (final IOException e) {
-            throw StorageException.of("the folder of a group cannot be created", storage.directory(), e);
-        }
-        return new OpenFolder(
-                snapshots,
-                new DiskState(
-                        machine,
-                        host.environment().disk(),
-                        storage.directory(),
-                        storage.identity(),
-                        snapshots::newestIndex));
-    }
-
-    private Runnable start(
-            final HostedGroup group,
-            final ReplicaStorage storage,
-            final OpenFolder folder,
-            final @Nullable NewGroup split) {
-        group.loop.events().enter(group.id);
-        final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
-        if (split != null) {
-            recovery.startAsNew(folder.state());
-        } else if (folder.state() != null) {
-            recovery.useState(folder.state());
-        }
-        final SnapshotReader first = split == null
-                ? null
-                : folder.snapshots()
-                        .newReader(Objects.requireNonNull(folder.snapshots().latest()));
-        final Runnable serve = group.loop.start(group, recovery);
-        final ReplicaSplits splits = Objects.requireNonNull(group.replica()).allowSplits(children);
-        if (split != null) {
-            splits.startAsChild(split, Objects.requireNonNull(first));
-        }
-        listed.put(group.id, group);
-        return serve;
     }
 
     @Override
@@ -483,7 +406,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         reporting(
                 "the state machine of a removed replica",
                 group,
-                () -> CloseHelper.closeAll(group::deleteState, () -> closeMachine(group)));
+                () -> CloseHelper.closeAll(group::deleteState, () -> starts.closeMachine(group)));
     }
 
     /** Also logs the exception, because no caller waits for an operation that a split or another host has begun. */
@@ -497,25 +420,14 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    private void closeMachine(final HostedGroup group) {
-        opened.remove(group.id);
-        group.closeMachine();
-    }
-
     /** Stops a replica after an error. Its state machine stays open, because a later removal must delete its state. */
     private void onFailure(final Replica replica, final Throwable error) {
         final HostedGroup group =
-                Objects.requireNonNull(listed.get(replica.parts().groupId()));
+                Objects.requireNonNull(listed.get(replica.groupId()));
         final CompletableFuture<Void> released = group.loop.stop(group);
-        report(group, error);
+        starts.report(group, error);
         final CompletableFuture<Void> unused = operations.add(
                 group.id, group.loop, () -> find(group.id) == group ? withdraw(group, released) : released);
-    }
-
-    private void report(final HostedGroup group, final Throwable error) {
-        group.onFailed(error);
-        group.loop.events().enter(group.id);
-        NodeEvents.replicaFailed(nodeId, error);
     }
 
     @Override
@@ -529,7 +441,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     /** Returns the replicas that lead their groups. */
-    public List<ReplicaParts> leaders() {
+    public List<Replica> leaders() {
         return running().filter(HostedGroup::leads).toList();
     }
 
@@ -542,9 +454,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return listed.values().stream();
     }
 
-    Stream<ReplicaParts> running() {
+    Stream<Replica> running() {
         return all().filter(HostedGroup::isRunning)
-                .map(group -> Objects.requireNonNull(group.replica()).parts());
+                .map(group -> Objects.requireNonNull(group.replica()));
     }
 
     /** Returns a sum that includes the removed groups, so that it never falls. */
@@ -559,13 +471,12 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** Fails the open operations, because a loop has ended. */
     void onLoopEnded() {
         operations.close();
+        whenOpen.completeExceptionally(new IllegalStateException("the host has stopped while it started: nodeId=" + nodeId));
     }
 
     /** Closes all state machines. All threads of the host must have ended. */
     @Override
     public void close() {
-        CloseHelper.closeAll(opened.values().stream()
-                .<AutoCloseable>map(group -> group::closeMachine)
-                .toList());
+        starts.closeMachines();
     }
 }

@@ -12,6 +12,7 @@ import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.network.FrameHandler;
+import io.balsa.network.ListTransport;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.Transport;
@@ -21,7 +22,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.StageRecorder;
@@ -95,8 +95,8 @@ public final class Host implements AutoCloseable {
 
     Loop addLoop(final Doorbell bell, final LoopStorage storage) {
         final Replicas replicas = new Replicas(config, environment.clock(), bell.arrivals()::wakeUp);
+        final boolean hasGroups = groupWorker != null;
         final HostServices services = new HostServices(
-                groupWorker != null,
                 replicas,
                 environment.clock(),
                 environment::timeMs,
@@ -107,7 +107,10 @@ public final class Host implements AutoCloseable {
                 networkCounters,
                 StageRecorder.of(config, environment.clock()),
                 loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true),
-                applyPool);
+                applyPool,
+                hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? applyPool : null,
+                PartSettings.tickNs(config) * (hasGroups ? PartSettings.longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1),
+                hasGroups ? 0 : PartSettings.initialReplyBytes(config));
         final Loop loop = new Loop(config, services, replicas, storage, bell);
         loops.add(loop);
         if (!PartSettings.hasDiskThreads(config)) {
@@ -134,8 +137,9 @@ public final class Host implements AutoCloseable {
 
     Transport openTransport(final FrameHandler handler) {
         final NodeIdentity self = new NodeIdentity(config.clusterId(), config.nodeId(), identity.incarnation());
-        return resources.add(environment.openTransport(
-                config, self, handler, PartSettings.maxMessageLength(config), networkCounters));
+        final int maxLength = PartSettings.maxMessageLength(config);
+        return resources.add(new ListTransport(
+                handler, networkCounters, lists -> environment.openTransport(config, self, lists, maxLength, networkCounters)));
     }
 
     ClientPort openClientPort(final StatusSource status) {
@@ -163,16 +167,14 @@ public final class Host implements AutoCloseable {
 
     /** Only for a host without groups. */
     AdaptiveSync newAdaptiveSync() {
-        final ReplicaParts parts = Objects.requireNonNull(
-                        loops.get(0).replicas().get(Replica.GROUP_ID))
-                .parts();
+        final Replica replica = Objects.requireNonNull(loops.get(0).replicas().get(Replica.GROUP_ID));
         return new AdaptiveSync(
                 dutyCycle(),
                 syncAgent(),
                 spinningBefore(syncAgent().idleStrategy()),
                 environment.clock(),
-                parts.apply()::queryCount,
-                parts.raft()::isLeader);
+                replica.applier()::queryCount,
+                replica.raft()::isLeader);
     }
 
     void prepareThreadsToEnd() {
@@ -187,7 +189,7 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** Closes all parts, newest first. The log is synced before it is closed, unless it has failed. */
+    /** Closes all replica, newest first. The log is synced before it is closed, unless it has failed. */
     @Override
     public void close() {
         resources.close();

@@ -3,7 +3,6 @@ package io.balsa.node.host;
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
 
@@ -32,14 +31,14 @@ final class HostRest {
         this.replicas = replicas;
         this.threads = threads;
         mostTicks = Math.min(
-                LONGEST_SLEEP_NS / LeadershipNotice.tickNs(config), config.get(NodeSetting.ELECTION_TICKS) / 4);
+                LONGEST_SLEEP_NS / PartSettings.tickNs(config), config.get(NodeSetting.ELECTION_TICKS) / 4);
         cycleAfterNs = PartSettings.electionTimeoutNs(config);
         workedAtNs = nowNs;
     }
 
     /** Begins or ends the rest. Called before the cycle calls the service, so that the watch thread sees a call that blocks. */
     void update(final long nowNs) {
-        if (!replicas.isSettled(nowNs)) {
+        if (!replicas.isSettled()) {
             workedAtNs = nowNs;
         }
         restThreads(nowNs - workedAtNs >= THREADS_AFTER_NS);
@@ -56,8 +55,8 @@ final class HostRest {
 
     /** Returns through how many of the next ticks the duty cycle can sleep. */
     long quietTicks(final long nowNs) {
-        return nowNs - workedAtNs >= cycleAfterNs && replicas.isSettled(nowNs)
-                ? Math.min(mostTicks, replicas.quietTicks(nowNs))
+        return nowNs - workedAtNs >= cycleAfterNs && replicas.isSettled()
+                ? Math.min(mostTicks, replicas.quietTicks())
                 : 0;
     }
 

@@ -7,7 +7,7 @@ import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.NodeEvents;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class HostRunner implements AutoCloseable {
     /** The agents with threads, in the order in which they start. They stop in the reverse order. */
     private final List<Job> jobs = new ArrayList<>();
 
-    private final Supplier<List<ReplicaParts>> departing;
+    private final Supplier<List<Replica>> departing;
     private final @Nullable InvokedAgents invokedAgents;
     private final Object closeLock = new Object();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -78,7 +78,7 @@ public final class HostRunner implements AutoCloseable {
             final FatalErrorPolicy fatalErrors,
             final HostThreads threads,
             final Runnable closeClient,
-            final Supplier<List<ReplicaParts>> departing) {
+            final Supplier<List<Replica>> departing) {
         this.departing = departing;
         this.config = config;
         this.host = host;
@@ -296,16 +296,15 @@ public final class HostRunner implements AutoCloseable {
     }
 
     private void depart() {
-        final List<ReplicaParts> replicas = departing.get();
-        for (final ReplicaParts parts : replicas) {
-            parts.gracefulStop().ask();
-            parts.schedule().wakeUp();
+        final List<Replica> replicas = departing.get();
+        for (final Replica replica : replicas) {
+            replica.gracefulStop().ask();
         }
         final NanoClock clock = host.environment().clock();
         final long startNs = clock.nanoTime();
         try {
-            for (final ReplicaParts parts : replicas) {
-                parts.gracefulStop()
+            for (final Replica replica : replicas) {
+                replica.gracefulStop()
                         .await(GRACEFUL_STOP_TIMEOUT_MS - TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs));
             }
         } catch (final InterruptedException e) {

@@ -6,7 +6,8 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.ReplicaSplits;
+import io.balsa.node.replica.StartingState;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.DiskStateMachine;
@@ -30,7 +31,9 @@ public final class HostedGroup {
     private final Membership firstMembers;
     private final NodeStatus status;
     private volatile @Nullable StateMachine machine;
+    private volatile @Nullable StartingState starting;
     private volatile @Nullable Replica replica;
+    private @Nullable ReplicaSplits splits;
     private volatile @Nullable Throwable failure;
     private volatile boolean isRunning;
     /** The number in the origin mark when the replica was to start. An empty or failed replica publishes no origin. */
@@ -49,8 +52,8 @@ public final class HostedGroup {
         this.status = status;
     }
 
-    static boolean leads(final ReplicaParts parts) {
-        return parts.status().get(Figure.ROLE) == Role.LEADER.ordinal();
+    static boolean leads(final Replica replica) {
+        return replica.status().get(Figure.ROLE) == Role.LEADER.ordinal();
     }
 
     /** Returns null also for a replica that is no member, because no client needs it. */
@@ -60,15 +63,15 @@ public final class HostedGroup {
         return running == null
                         || published
                                 .membership()
-                                .contains(running.parts().config().nodeId())
+                                .contains(running.nodeId())
                 ? published.impairment()
                 : null;
     }
 
     /** A replica that is no member does not count: it waits to be added or removed. */
-    static boolean lacksLeader(final ReplicaParts parts) {
-        return parts.status().get(Figure.LEADER_ID) == 0
-                && parts.status().membership().contains(parts.config().nodeId());
+    static boolean lacksLeader(final Replica replica) {
+        return replica.status().get(Figure.LEADER_ID) == 0
+                && replica.status().membership().contains(replica.nodeId());
     }
 
     public Membership firstMembers() {
@@ -111,7 +114,18 @@ public final class HostedGroup {
         machine = created;
     }
 
-    void onStarted(final Replica started) {
+    void onPrepared(final StartingState state) {
+        starting = state;
+    }
+
+    /** See {@link ReplicaSplits#approaches}. Only for the group's loop. */
+    boolean approaches(final long splitIndex) {
+        return isRunning && Objects.requireNonNull(splits).approaches(splitIndex);
+    }
+
+    void onStarted(final Replica started, final ReplicaSplits ofReplica) {
+        starting = null;
+        splits = ofReplica;
         replica = started;
         isRunning = true;
     }
@@ -141,12 +155,17 @@ public final class HostedGroup {
     void closeMachine() {
         final StateMachine open = machine;
         final Replica stopped = replica;
+        final StartingState unstarted = starting;
         machine = null;
+        starting = null;
+        if (unstarted != null) {
+            unstarted.closeTimers();
+        }
         if (open != null && stopped != null) {
             CloseHelper.closeAll(
                     stopped::closeTurns,
-                    stopped.parts().apply().splits()::discard,
-                    stopped.parts().apply().state()::closeTimers,
+                    stopped.applier().splits()::discard,
+                    stopped.applier().state()::closeTimers,
                     open);
         } else {
             CloseHelper.close(open);

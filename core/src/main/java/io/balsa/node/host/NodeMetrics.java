@@ -11,7 +11,7 @@ import io.balsa.monitoring.TimeHistogram;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeStatus;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
 import io.balsa.node.status.NodeCounters;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.StateMemory;
@@ -43,11 +43,11 @@ final class NodeMetrics {
     }
 
     static List<Metric> ofNode(
-            final Host host, final NodeStatus status, final ReplicaParts parts, final NodeArchive archive) {
+            final Host host, final NodeStatus status, final Replica replica, final NodeArchive archive) {
         final NodeMetrics metrics = new NodeMetrics(host);
-        metrics.addCluster(status, parts.counters());
-        metrics.addRequests(parts.apply()::commandCount, parts.apply()::queryCount);
-        metrics.addService(parts.apply().exceptions()::totalCount);
+        metrics.addCluster(status, replica.counters());
+        metrics.addRequests(replica.applier()::commandCount, replica.applier()::queryCount);
+        metrics.addService(replica.applier().exceptions()::totalCount);
         metrics.addStorage();
         metrics.addSnapshots(status);
         metrics.addArchive(archive);
@@ -97,7 +97,7 @@ final class NodeMetrics {
                 "balsa_groups_rejecting_writes",
                 "Groups that this host leads, and that reject writes because disks are full or broken.",
                 groups,
-                parts -> parts.status().rejectsWrites());
+                replica -> replica.status().rejectsWrites());
         final Supplier<Stream<Impairment>> impairments =
                 () -> groups.all().flatMap(group -> Stream.ofNullable(group.impairment()));
         gauge(
@@ -109,13 +109,13 @@ final class NodeMetrics {
                 "balsa_groups_state_differs",
                 "Groups in which the state of another member differs from that of this host.",
                 groups,
-                parts -> parts.counters().differentStates() > 0);
+                replica -> replica.counters().differentStates() > 0);
         count(
                 "balsa_groups_snapshot_failed",
                 "Groups whose last snapshot has failed. The event log says why.",
                 groups,
-                parts -> parts.status().get(Figure.FAILED_SNAPSHOT_INDEX)
-                        > parts.status().get(Figure.SNAPSHOT_INDEX));
+                replica -> replica.status().get(Figure.FAILED_SNAPSHOT_INDEX)
+                        > replica.status().get(Figure.SNAPSHOT_INDEX));
         counter(
                 "balsa_group_elections_won_total",
                 "How often this host has become the leader of a group.",
@@ -126,7 +126,7 @@ final class NodeMetrics {
                 sum(groups.loops(), GroupLoop::shedCount));
     }
 
-    private void count(final String name, final String help, final Groups groups, final Predicate<ReplicaParts> test) {
+    private void count(final String name, final String help, final Groups groups, final Predicate<Replica> test) {
         gauge(name, help, () -> groups.running().filter(test).count());
     }
 

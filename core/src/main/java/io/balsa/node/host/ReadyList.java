@@ -40,7 +40,7 @@ final class ReadyList {
     }
 
     void wakeUp(final Slot slot) {
-        if (!slot.isWoken.getAndSet(true)) {
+        if (Slot.WOKEN.getAndSet(slot, 1) == 0) {
             Slot top;
             do {
                 top = woken.get();
@@ -61,8 +61,8 @@ final class ReadyList {
             // Read the link first: once the flag is cleared, another thread may push the slot again.
             final Slot next = slot.nextWoken;
             slot.nextWoken = null;
-            slot.isWoken.getAndSet(false);
-            slot.markReady();
+            Slot.WOKEN.getAndSet(slot, 0);
+            slot.onWoken();
             slot = next;
         }
     }

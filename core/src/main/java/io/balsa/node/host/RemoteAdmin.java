@@ -13,7 +13,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.List;
@@ -91,8 +90,8 @@ final class RemoteAdmin implements HostDesk {
                                 ? groups.remove(groupId)
                                 : groups.dissolve(groupId, call.originOf(groupId)));
             case DISCARD -> forEach(call, groupId -> groups.remove(groupId, group -> checkUnused(group, call)));
-            case LEAD -> onReplica(call, parts -> lead(parts, call.toId()));
-            case REPLACE -> onReplica(call, parts -> replace(parts, call, memberIds));
+            case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
+            case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
         };
     }
 
@@ -150,7 +149,7 @@ final class RemoteAdmin implements HostDesk {
         if (replica == null) {
             throw new IllegalStateException("the replica could not start, so it is kept; remove it explicitly");
         }
-        final Raft raft = replica.parts().raft();
+        final Raft raft = replica.raft();
         if (raft.lastIndex() > call.index()
                 || (group.isRunning() && group.published.get(Figure.APPLIED_INDEX) < raft.commitIndex())) {
             throw new IllegalStateException("the replica may be in use: lastIndex=" + raft.lastIndex()
@@ -159,7 +158,7 @@ final class RemoteAdmin implements HostDesk {
     }
 
     private CompletableFuture<Answer> onReplica(
-            final HostCall call, final Function<ReplicaParts, CompletableFuture<Answer>> change) {
+            final HostCall call, final Function<Replica, CompletableFuture<Answer>> change) {
         final HostedGroup group = groups.find(call.groupId());
         if (group == null) {
             throw new IllegalStateException("the host has no replica of the group: groupId=" + call.groupId());
@@ -170,23 +169,22 @@ final class RemoteAdmin implements HostDesk {
                             if (!found.isRunning()) {
                                 throw new IllegalStateException("the replica does not run: " + problemOf(found));
                             }
-                            final ReplicaParts parts =
-                                    Objects.requireNonNull(found.replica()).parts();
-                            parts.schedule().markReady();
-                            return change.apply(parts);
+                            final Replica replica =
+                                    Objects.requireNonNull(found.replica());
+                            return change.apply(replica);
                         },
                         group.loop);
     }
 
-    private static CompletableFuture<Answer> lead(final ReplicaParts parts, final int toId) {
-        return parts.raft().leaderId() == toId
+    private static CompletableFuture<Answer> lead(final Replica replica, final int toId) {
+        return replica.raft().leaderId() == toId
                 ? CompletableFuture.completedFuture(DONE)
-                : parts.adminRequests().transferLeadership(toId).thenApply(none -> DONE);
+                : replica.adminRequests().transferLeadership(toId).thenApply(none -> DONE);
     }
 
     private static CompletableFuture<Answer> replace(
-            final ReplicaParts parts, final HostCall call, final int[] voters) {
-        final Raft raft = parts.raft();
+            final Replica replica, final HostCall call, final int[] voters) {
+        final Raft raft = replica.raft();
         if (!raft.membership().contains(call.fromId())
                 && (call.toId() == 0 || raft.membership().isVoter(call.toId()))) {
             return CompletableFuture.completedFuture(DONE);
@@ -195,7 +193,7 @@ final class RemoteAdmin implements HostDesk {
         if (call.toId() != 0) {
             change.addVoter(call.toId());
         }
-        final CompletableFuture<Membership> done = parts.adminRequests()
+        final CompletableFuture<Membership> done = replica.adminRequests()
                 .tryChange(voters, change.remove(call.fromId()).build());
         return done == null ? CompletableFuture.completedFuture(BUSY) : done.thenApply(members -> DONE);
     }

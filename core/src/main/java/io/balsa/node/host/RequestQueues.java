@@ -85,7 +85,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         final Queue<Slot> worstFirst = new PriorityQueue<>(Comparator.comparingLong(
                 slot -> slot.requests(pool).buffer().capacity() * (slot.waitingSinceTick - slot.ticks() - 1)));
         replicas.forEach(replica -> {
-            final Slot slot = replicas.slot(replica.parts().groupId());
+            final Slot slot = replicas.slot(replica.groupId());
             if (slot != null && slot.hasRequests()) {
                 worstFirst.add(slot);
             }
@@ -138,7 +138,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
                 slot.sweptTick = slot.ticks();
             }
             slot.requests(pool).add(type, buffer, offset, length);
-            slot.markRoutine();
+            slot.markReady();
         } else {
             shed(connectionId);
         }
@@ -147,26 +147,20 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
 
     /** Passes the requests of one turn to a replica. Returns the amount of work. */
     int submit(final Slot slot, final long nowNs) {
-        if (!slot.hasRequests() && slot.replica().isInRoutine()) {
-            return 0;
-        }
         current = slot;
-        return slot.replica().submit(this, nowNs);
+        return slot.replica().submit(slot.hasRequests() ? this : null, nowNs);
     }
 
     @Override
     public int applyAsInt(final IngressHandler handler) {
         final Slot slot = Objects.requireNonNull(current);
-        if (!slot.hasRequests()) {
-            return 0;
-        }
         final RecordQueue queue = slot.requests(pool);
-        final RaftStatus raft = slot.replica().parts().raft().status();
+        final RaftStatus raft = slot.replica().raft().status();
         final long lastIndex = raft.lastIndex();
         final boolean isAlone = replicas.isAlone();
         if (isAlone
                 || raft.persistedIndex() >= Math.min(lastIndex, slot.unsyncedFromIndex)
-                || !slot.replica().parts().raft().isLeader()) {
+                || !slot.replica().raft().isLeader()) {
             slot.unsyncedBytes = 0;
         }
         final int waitingBytes = queue.bytes();

@@ -1,11 +1,10 @@
 package io.balsa.node.host;
 
-import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.Schedule;
+import io.balsa.node.replica.turn.Schedule;
 import io.balsa.pool.BufferPool;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop, except for {@link #wakeUp}.
  */
 final class Slot implements Schedule {
-    final AtomicBoolean isWoken = new AtomicBoolean();
-    private final ReadyList ready;
-    private final TickList ticks;
-    private final GroupEvents events;
+    static final AtomicIntegerFieldUpdater<Slot> WOKEN = AtomicIntegerFieldUpdater.newUpdater(Slot.class, "woken");
+
+    private final Replicas loop;
     private int groupId;
     private @Nullable Replica replica;
     private @Nullable RecordQueue requests;
@@ -34,6 +32,13 @@ final class Slot implements Schedule {
 
     boolean isReady;
     boolean hasWorked;
+    volatile int woken;
+
+    // Fields of Replicas
+    /** Whether the turn of this cycle has reached its end. */
+    boolean isFinished;
+    /** Whether the core was drained after the last input, so that the next turn only applies. */
+    boolean isDrained;
 
     // Fields of TickList
     boolean isAwake;
@@ -48,10 +53,8 @@ final class Slot implements Schedule {
     long alarmTick = AlarmWheel.NEVER;
     int alarmNumber;
 
-    Slot(final ReadyList ready, final TickList ticks, final GroupEvents events) {
-        this.events = events;
-        this.ready = ready;
-        this.ticks = ticks;
+    Slot(final Replicas loop) {
+        this.loop = loop;
     }
 
     int groupId() {
@@ -64,14 +67,13 @@ final class Slot implements Schedule {
 
     /** Returns the replica, and attributes the following events to its group. */
     Replica replica() {
-        events.enter(groupId);
+        loop.events().enter(groupId);
         return Objects.requireNonNull(replica);
     }
 
     void start(final Replica started) {
         replica = started;
-        groupId = started.parts().groupId();
-        ticks.wake(this);
+        groupId = started.groupId();
         markReady();
     }
 
@@ -95,27 +97,48 @@ final class Slot implements Schedule {
         return requests != null && !requests.isEmpty();
     }
 
-    @Override
-    public void markReady() {
+    /** Gives the replica a turn that visits all its parts. */
+    void onWoken() {
         if (replica != null) {
             replica.onNews();
         }
-        markRoutine();
+        markReady();
     }
 
     @Override
-    public void markRoutine() {
-        events.enter(groupId);
-        ready.add(this);
+    public void markReady() {
+        loop.events().enter(groupId);
+        isDrained = false;
+        loop.ready().add(this);
+    }
+
+    @Override
+    public void onInput() {
+        loop.onInput(this);
     }
 
     @Override
     public void wakeUp() {
-        ready.wakeUp(this);
+        loop.ready().wakeUp(this);
+    }
+
+    @Override
+    public boolean isWoken() {
+        return woken != 0;
+    }
+
+    @Override
+    public boolean isAlone() {
+        return loop.isAlone(this);
     }
 
     @Override
     public long ticks() {
-        return ticks.count();
+        return loop.ticks().count();
+    }
+
+    @Override
+    public long elapsedTicks() {
+        return loop.ticks().elapsedCount();
     }
 }

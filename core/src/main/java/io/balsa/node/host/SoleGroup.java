@@ -1,10 +1,12 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.client.ClientPort;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.monitoring.Metric;
@@ -20,7 +22,11 @@ import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.ReplicaBuilder;
+import io.balsa.node.replica.StartingState;
+import io.balsa.node.replica.peers.DirectPeers;
+import io.balsa.node.replica.peers.PeerIndexes;
+import io.balsa.node.replica.requests.SessionOwners;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
@@ -69,32 +75,36 @@ public final class SoleGroup {
 
             final HostServices services = loop.services();
             final Slot slot = loop.replicas().newSlot();
-            final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, Membership.ofVoters(config.firstMembers()), slot);
-            final ReplicaParts parts =
-                    new ReplicaParts(config, seat, raftConfig, recovery, origin, service, published, services);
-            resources.<AutoCloseable>add(parts.apply().state()::closeTimers);
-            final NodeArchive archive = resources.add(new NodeArchive(
-                    environment, config, recovery, storage.files(), origin, published, parts.stateMachine()));
-            addDiskWork(parts, archive, services.stageTimes());
-
-            final Transport sockets = host.openTransport(parts.newDispatcher(host.addresses(), host.networkCounters()));
-            final Transport peers = parts.peerOrigins().guard(sockets, Replica.GROUP_ID, parts.codecs());
-            final ClientPort port = host.openClientPort(
-                    new StatusReplies(parts, services, status, storage.sync(), this::clientCounters));
-            replica = new Replica(parts, services, peers);
+            final StartingState state = new StartingState(config, recovery, service, services);
+            resources.<AutoCloseable>add(state::closeTimers);
+            state.load();
+            final DirectPeers sockets = new DirectPeers(config.nodeId());
+            final Membership first = Membership.ofVoters(config.firstMembers());
+            final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, first, slot, sockets, published, services.stageTimes());
+            final ReplicaBuilder builder = new ReplicaBuilder(config, seat, raftConfig, state, origin);
+            builder.awaitLaterMembers();
+            final NodeArchive archive = resources.add(
+                    new NodeArchive(environment, config, recovery, storage.files(), origin, published, state.machine()));
+            addDiskWork(builder.peerIndexes(), archive, recovery.identity(), services.stageTimes());
+            replica = builder.start(host.addresses());
             resources.<AutoCloseable>add(replica::closeTurns);
             loop.replicas().add(slot, replica);
-            host.addresses().connect(peers, port);
-            port.guardSessions(replica.sessionOwners());
-            parts.apply().state().users().useConnections(port::userOf);
+            published.useSync(storage.sync());
 
-            final BlockedCalls blocked =
-                    host.watch(parts.apply().state().runningCall(), hasApplyThread ? null : port::tellBusy);
+            sockets.open(host::openTransport);
+            final Transport peers = builder.transport();
+            final ClientPort port = host.openClientPort(
+                    new StatusReplies(config, replica, services, status, storage.sync(), this::clientCounters));
+            host.addresses().connect(peers, port);
+            final ApplyAgent apply = replica.applier();
+            port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
+            apply.state().users().useConnections(port::userOf);
+            final BlockedCalls blocked = host.watch(apply.state().runningCall(), hasApplyThread ? null : port::tellBusy);
             final AddressExchange addresses = host.addresses();
             host.connect(loop, peers, loop.newTraffic(port, null), nowNs -> addresses.tick());
-            metrics = NodeMetrics.ofNode(host, status, parts, archive);
+            metrics = NodeMetrics.ofNode(host, status, replica, archive);
             final NodePages pages = new NodePages(
-                    config, published, blocked, parts.apply()::unansweredTicks, loop.dutyCycle()::stopReason, metrics);
+                    config, published, blocked, apply::unansweredTicks, loop.dutyCycle()::stopReason, metrics);
             resources.add(environment.openMonitoringPort(config, pages.all()));
         } catch (final Throwable e) {
             resources.abandon();
@@ -117,13 +127,13 @@ public final class SoleGroup {
         return recovery;
     }
 
-    private void addDiskWork(final ReplicaParts parts, final NodeArchive archive, final StageRecorder stageTimes) {
-        host.addDiskWork(parts.peerIndexes());
+    private void addDiskWork(final PeerIndexes peerIndexes, final NodeArchive archive, final StorageIdentity identity, final StageRecorder stageTimes) {
+        host.addDiskWork(peerIndexes);
         host.addDiskWork(archive);
         if (stageTimes.isOn()) {
-            final Path file = parts.config().dataDirectory().resolve(StageFile.NAME);
+            final Path file = host.config().dataDirectory().resolve(StageFile.NAME);
             host.addDiskWork(resources.add(StageFileWriter.create(
-                    host.environment().disk(), file, parts.recovery().identity(), stageTimes)));
+                    host.environment().disk(), file, identity, stageTimes)));
         }
     }
 

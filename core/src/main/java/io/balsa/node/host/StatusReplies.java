@@ -16,13 +16,15 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.HostServices;
-import io.balsa.node.replica.ReplicaParts;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.peers.Zones;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /** Answers a client's request for the status, with the current values of host and replica. Threading: the consensus duty cycle. */
 final class StatusReplies implements StatusSource {
-    private final ReplicaParts parts;
+    private final NodeConfig config;
+    private final Replica replica;
     private final HostServices host;
     private final NodeStatus status;
     private final LogSyncAgent sync;
@@ -30,30 +32,31 @@ final class StatusReplies implements StatusSource {
     private final byte[] dataDirectory;
 
     StatusReplies(
-            final ReplicaParts parts,
+            final NodeConfig config,
+            final Replica replica,
             final HostServices host,
             final NodeStatus status,
             final LogSyncAgent sync,
             final Supplier<GatewayCounters> clients) {
-        this.parts = parts;
+        this.config = config;
+        this.replica = replica;
         this.host = host;
         this.status = status;
         this.sync = sync;
         this.clients = clients;
         dataDirectory =
-                parts.config().dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
+                config.dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
     public long logOrigin() {
-        return parts.origin().get().number();
+        return replica.local().origin().get().number();
     }
 
     @Override
     public void fill(final StatusReplyEncoder reply) {
-        final NodeConfig config = parts.config();
-        final Raft raft = parts.raft();
-        final ApplyAgent apply = parts.apply();
+        final Raft raft = replica.raft();
+        final ApplyAgent apply = replica.applier();
         final LogUsage usage = status.logUsage();
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             reply.syncTimes(bucket, sync.syncTimes().count(bucket));
@@ -66,12 +69,12 @@ final class StatusReplies implements StatusSource {
                 .witnessCount(Long.bitCount(
                         raft.membership().incomingMask() & raft.membership().witnessMask()))
                 .logOrigin(logOrigin())
-                .firstIndex(parts.recovery().log().firstIndex())
+                .firstIndex(replica.log().firstIndex())
                 .lastIndex(raft.lastIndex())
                 .commitIndex(raft.commitIndex())
                 .appliedIndex(apply.appliedIndex())
-                .snapshotIndex(parts.snapshots().newestIndex())
-                .failedSnapshotIndex(parts.snapshots().failedIndex())
+                .snapshotIndex(replica.snapshots().newestIndex())
+                .failedSnapshotIndex(replica.snapshots().failedIndex())
                 .commandVersion(status.commandVersion())
                 .stateAgeNs(status.stateAgeNs())
                 .commands(apply.commandCount())
@@ -86,17 +89,17 @@ final class StatusReplies implements StatusSource {
                 .cpuNs(status.cpuNs())
                 .allocatedBytes(status.allocatedBytes())
                 .gcCount(status.gcCount());
-        parts.states().fill(reply);
+        replica.states().fill(reply);
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             reply.commitTimes(bucket, host.stageTimes().times().commitTimes().count(bucket));
         }
-        reply.elections(parts.counters().termsLed())
+        reply.elections(replica.counters().termsLed())
                 .badPeerFrames(host.networkCounters().get(NetworkCounter.BAD_MESSAGES)
                         + host.networkCounters().get(NetworkCounter.BAD_HANDSHAKES))
                 .badClientFrames(clients.get().badFrames())
                 .connections((int) clients.get().connections())
-                .newestCommandVersion(parts.newestCommandVersion())
-                .zone(parts.zones().own())
+                .newestCommandVersion(replica.features().ownCommandVersion())
+                .zone(Zones.of(config))
                 .witness(config.isOn(NodeSetting.WITNESS) ? 1 : 0)
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
                 .putDataDirectory(dataDirectory, 0, dataDirectory.length);

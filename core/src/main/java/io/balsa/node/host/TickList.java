@@ -1,6 +1,6 @@
 package io.balsa.node.host;
 
-import io.balsa.node.replica.leadership.LeadershipNotice;
+import io.balsa.node.settings.PartSettings;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +34,16 @@ final class TickList {
     private int visitsLeft;
 
     TickList(final int electionTicks) {
-        longestGapTicks = LeadershipNotice.longestGapTicks(electionTicks);
+        longestGapTicks = PartSettings.longestGapTicks(electionTicks);
     }
 
     long count() {
         return tick;
+    }
+
+    /** Like {@link #count}, with the missed ticks. */
+    long elapsedCount() {
+        return elapsedTicks;
     }
 
     /**

@@ -12,6 +12,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.ExceptionCountHandler;
 import io.balsa.node.replica.peers.PeerPublisher;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.statemachine.ApplyException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -81,7 +82,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
         isWitness = config.isOn(NodeSetting.WITNESS);
         repeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        mostWaitTicks = AvailabilityCheck.leaderWaitTicks(config);
+        mostWaitTicks = PartSettings.leaderWaitTicks(config);
         this.raft = raft;
         origins = raft.origins();
         this.apply = apply;

@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a host lends to a replica. The host creates, runs and closes all of it.
  *
- * @param hasGroups false for the host of a {@code RaftNode}
  * @param timeMs time of day of this machine, in milliseconds since 1970
  * @param replies takes the answers to clients
  * @param gatewayId identifies the requests that came through the host's client port
  * @param applyPool null if all state machines run in the duty cycle
+ * @param slowPool takes over a state machine that delays the other groups; null if it must stay in the duty cycle
+ * @param turnGapNs longest time that an awake replica waits for its next tick
+ * @param replyBytes memory that a replica reserves for stored replies at its start
  */
 public record HostServices(
-        boolean hasGroups,
         ReplicaTable replicas,
         NanoClock clock,
         LongSupplier timeMs,
@@ -32,11 +33,13 @@ public record HostServices(
         NetworkCounters networkCounters,
         StageRecorder stageTimes,
         ApplyMemory applyMemory,
-        @Nullable ApplyPool applyPool) {
+        @Nullable ApplyPool applyPool,
+        @Nullable ApplyPool slowPool,
+        long turnGapNs,
+        long replyBytes) {
     /** Returns these services with a view of the egress ring for one group. */
     public HostServices forGroup(final int groupId) {
         return new HostServices(
-                hasGroups,
                 replicas,
                 clock,
                 timeMs,
@@ -47,6 +50,6 @@ public record HostServices(
                 networkCounters,
                 stageTimes,
                 applyMemory,
-                applyPool);
+                applyPool, slowPool, turnGapNs, replyBytes);
     }
 }

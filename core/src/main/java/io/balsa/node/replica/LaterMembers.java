@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.consensus.Raft;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.turn.Part;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class LaterMembers {
+public final class LaterMembers implements Part {
     /**
      * Time for a member to connect, in milliseconds, unless the election timeout is longer. A running member may need four seconds. In that
      * time, the member notices that its connection is dead, lets one connection attempt time out, and connects again.
@@ -41,7 +42,8 @@ public final class LaterMembers {
         firstIds = config.firstMembers();
     }
 
-    public void tick() {
+    @Override
+    public void tick(final long nowNs) {
         if (raft.lastIndex() > 0) {
             return;
         }

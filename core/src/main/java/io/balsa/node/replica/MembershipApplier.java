@@ -8,7 +8,9 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.AdminRequests;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies membership entries in log order, so they take effect at the same index on all nodes.
@@ -19,18 +21,14 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the consensus duty cycle, while it applies entries.
  */
 final class MembershipApplier implements MembershipHandler {
-    private final int nodeId;
-    private final Raft raft;
-    private final AdminRequests adminRequests;
-    private final Runnable onMembership;
+    private record Target(Raft raft, AdminRequests adminRequests, Runnable onMembership) {}
+
+    /** Null until the replica is built. No entry is applied before. */
+    private @Nullable Target target;
 
     /** @param onMembership called after the core has received the membership that results from an entry */
-    MembershipApplier(
-            final int nodeId, final Raft raft, final AdminRequests adminRequests, final Runnable onMembership) {
-        this.nodeId = nodeId;
-        this.raft = raft;
-        this.adminRequests = adminRequests;
-        this.onMembership = onMembership;
+    void connect(final Raft raft, final AdminRequests adminRequests, final Runnable onMembership) {
+        target = new Target(raft, adminRequests, onMembership);
     }
 
     /** Returns the membership that results from the payload of an entry. */
@@ -42,13 +40,15 @@ final class MembershipApplier implements MembershipHandler {
 
     @Override
     public void onMembershipEntry(final long index, final DirectBuffer buffer, final int offset, final int length) {
+        final Target to = Objects.requireNonNull(target);
+        final Raft raft = to.raft;
         final Membership before = raft.membership();
         final Membership next = after(before, buffer, offset, length);
         raft.applyMembership(index, next);
-        onMembership.run();
-        adminRequests.onMembership(index, before, next);
+        to.onMembership.run();
+        to.adminRequests.onMembership(index, before, next);
         if (!next.equals(before)) {
-            NodeEvents.membershipChanged(nodeId, index, next);
+            NodeEvents.membershipChanged(raft.status().config().nodeId(), index, next);
         }
     }
 }

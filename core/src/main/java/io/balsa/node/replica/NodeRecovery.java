@@ -170,16 +170,24 @@ public final class NodeRecovery {
         }
     }
 
-    /** Loads the newest snapshot, if there is one. With a state on disk, continues to the index of that state. */
-    void restore(final ApplyAgent apply, final RaftStatus raft) {
+    /** Gives the state on disk, if there is one, to its agent. */
+    void attach(final ApplyAgent apply) {
         if (diskState != null) {
             apply.snapshots().keepOnDisk(diskState);
         }
+    }
+
+    /** Loads the newest snapshot, if there is one. This does not use the log. */
+    void loadSnapshot(final ApplyAgent apply) {
         if (snapshot != null && !isNew) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
                 apply.snapshots().restore(reader);
             }
         }
+    }
+
+    /** With a state on disk, continues from the snapshot to the index of that state. */
+    void replay(final ApplyAgent apply, final RaftStatus raft) {
         if (diskState != null && !isNew) {
             apply.snapshots().replay();
         }

@@ -9,6 +9,7 @@ import io.balsa.log.LogStore;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.state.Origin;
 import io.balsa.node.replica.peers.PeerOrigins;
+import io.balsa.node.replica.turn.Part;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class OriginSearch {
+final class OriginSearch implements Part {
     private final int nodeId;
     private final Raft raft;
     private final LogStore log;
@@ -45,16 +46,25 @@ final class OriginSearch {
         this.mayBegin = mayBegin;
     }
 
-    /** Looks for the origin if it is not known yet. Called once per tick. */
-    void tick() {
+    /** Looks for the origin if it is not known yet. A new leader first writes the start of its term, which may bring one. */
+    @Override
+    public int beforeDrain(final long nowNs) {
         if (own.get().isKnown()) {
-            return;
+            return 0;
         }
         if (raft.isLeader()) {
             askAll();
         } else {
             isFoundAt(raft.leaderId());
         }
+        return 0;
+    }
+
+    /** Sends a changed origin, even if no other message follows. */
+    @Override
+    public int afterApply() {
+        peers.tellAll();
+        return 0;
     }
 
     private void askAll() {

@@ -1,6 +1,5 @@
 package io.balsa.node.replica;
 
-import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Rest;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
@@ -9,41 +8,68 @@ import io.balsa.node.CommandStage;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.WaitingReads;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.replica.turn.Agenda;
+import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the outputs of the core. It passes each output to the responsible part and makes no decisions. The superclass sends the messages.
+ * Executes the outputs of the core. It passes each output to the responsible part, and marks that part. The superclass sends the messages.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class OutputRouter extends PeerPublisher implements Rest.Output {
     private final RaftStorage storage;
-    private final ApplyAgent apply;
+    private final StateWork state;
     private final WaitingReads reads;
     private final SnapshotWork snapshots;
     private final RoleChange roleChange;
     private final StageRecorder stageTimes;
-    private final SpareFollowers spares;
-    private long committedIndex;
+    private final Agenda agenda;
+    private final Election election;
+    private @Nullable SpareFollowers spares;
 
     OutputRouter(
             final Transport transport,
-            final ReplicaParts parts,
+            final GroupSeat seat,
+            final int maxAppendBytes,
             final RaftStorage storage,
+            final StateWork state,
             final WaitingReads reads,
+            final SnapshotWork snapshots,
             final RoleChange roleChange,
-            final StageRecorder stageTimes,
-            final SpareFollowers spares) {
-        super(transport, storage.log(), parts.groupId(), PartSettings.maxAppendBytes(parts.config()), parts.codecs());
+            final Agenda agenda,
+            final Election election) {
+        super(transport, storage.log(), seat.groupId(), maxAppendBytes, seat.peers().codecs());
         this.storage = storage;
-        apply = parts.apply();
+        this.state = state;
         this.reads = reads;
-        snapshots = parts.snapshots();
+        this.snapshots = snapshots;
         this.roleChange = roleChange;
-        this.stageTimes = stageTimes;
-        this.spares = spares;
+        this.agenda = agenda;
+        this.election = election;
+        stageTimes = seat.stageTimes();
+    }
+
+    void holdBackFor(final SpareFollowers followers) {
+        spares = followers;
+    }
+
+    @Override
+    public boolean sendVoteRequest(
+            final int peerId,
+            final long term,
+            final boolean preVote,
+            final boolean leadershipTransfer,
+            final int priority,
+            final long lastIndex,
+            final long lastTerm,
+            final long commitIndex,
+            final long commitTerm) {
+        return (!preVote || election.mayAsk())
+                && super.sendVoteRequest(
+                        peerId, term, preVote, leadershipTransfer, priority, lastIndex, lastTerm, commitIndex, commitTerm);
     }
 
     @Override
@@ -54,6 +80,7 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
     @Override
     public boolean onLossMark(final long sequence, final long index) {
         storage.markLoss(sequence, index);
+        agenda.onNews();
         return true;
     }
 
@@ -87,18 +114,22 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (entryCount > 0 && spares.holds(peerId)) {
+        if (entryCount > 0 && spares != null && spares.holds(peerId)) {
             return Taken.NOTHING;
         }
         final long taken = super.sendAppendRequest(
                 peerId, term, prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
-        spares.onSent(taken > 0 ? Taken.bytes(taken) : 0);
+        if (spares != null && taken > 0) {
+spares.onSent(Taken.bytes(taken));
+}
         return taken;
     }
 
     @Override
     public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
-        spares.onFollowerRead();
+        if (spares != null) {
+spares.onFollowerRead();
+}
         return super.sendReadReply(peerId, term, readId, index);
     }
 
@@ -109,16 +140,16 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
 
     @Override
     public long sendSnapshotOffer(final int peerId, final long term, final long minIndex) {
+        agenda.mark(Topic.SNAPSHOTS);
         return snapshots.offer(peerId, term, minIndex);
     }
 
     @Override
     public long onCommit(final long commitIndex) {
         if (!storage.noteCommit(commitIndex)) {
-            return committedIndex;
+            return state.commitIndex();
         }
-        committedIndex = commitIndex;
-        apply.onCommit(commitIndex);
+        state.onCommit(commitIndex);
         stageTimes.reach(CommandStage.COMMITTED, commitIndex);
         return commitIndex;
     }
@@ -136,10 +167,12 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
     @Override
     public void onTransferEnded(final int targetId, final boolean succeeded) {
         roleChange.onTransferEnded(targetId, succeeded);
+        agenda.onNews();
     }
 
     @Override
     public void onRoleChange(final Role role, final long term, final int leaderId) {
-        roleChange.onRoleChange(role, term, leaderId, committedIndex);
+        roleChange.onRoleChange(role, term, leaderId, state.commitIndex());
+        agenda.onNews();
     }
 }

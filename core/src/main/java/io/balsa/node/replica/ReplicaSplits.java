@@ -6,34 +6,43 @@ import io.balsa.apply.Split;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.state.ReplicaState;
 import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.Descent;
+import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.Invitation;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.peers.SplitHandler;
+import io.balsa.node.replica.turn.Part;
+import io.balsa.node.replica.turn.Schedule;
+import io.balsa.node.snapshot.LocalReplica;
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.snapshot.SnapshotHead;
-import io.balsa.snapshot.SnapshotReader;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the splits of a replica, see {@link io.balsa.apply.Splits} and {@link OpenSplit}. In the child of a split, it also begins the
- * first election, and invites the members that lack the state.
+ * Carries out the splits of a replica, see {@link io.balsa.apply.Splits} and {@link OpenSplit}. {@link ChildStart} continues in the child.
  *
  * <p>A new group has the membership of its parent at the split, with its learners, and joint if that one is. A host that became a member of
  * the parent later discards the handed state.
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class ReplicaSplits implements SplitHandler {
+public final class ReplicaSplits implements SplitHandler, Part {
     /** Time for which a parent without progress delays the invitation of its child, in election timeouts. */
     private static final int PATIENCE = 5;
 
-    private final ReplicaParts parts;
+    private final LocalReplica replica;
+    private final ReplicaState state;
+    private final SnapshotWork snapshots;
+    private final Features features;
+    private final Schedule schedule;
+    private final int groupId;
+    private final int nodeId;
     private final PeerPublisher peers;
     private final ReplicaLinks links;
     private final SplitHost host;
@@ -44,114 +53,90 @@ public final class ReplicaSplits implements SplitHandler {
     private int seenChildren;
 
     private int askTicks;
-    private int campaignTicks;
 
     // The last progress that an invitation has seen.
     private long progressIndex = -1;
     private long progressTick;
 
-    ReplicaSplits(final ReplicaParts parts, final PeerPublisher peers, final SplitHost host) {
-        this.parts = parts;
+    ReplicaSplits(
+            final LocalReplica replica,
+            final ReplicaState state,
+            final SnapshotWork snapshots,
+            final Features features,
+            final GroupSeat seat,
+            final ReplicaLinks links,
+            final PeerPublisher peers,
+            final SplitHost host) {
+        this.replica = replica;
+        this.state = state;
+        this.snapshots = snapshots;
+        this.features = features;
+        this.links = links;
         this.peers = peers;
         this.host = host;
-        links = Objects.requireNonNull(parts.links());
-        links.inviteWith(this::invitationFor);
-        past = new PastSplits(
-                parts.config().nodeId(), parts.raft().status(), parts.recovery().state());
-        parts.apply().splits().allow(parts.groupId());
-        if (parts.log().lastIndex() == 0 && parts.origin().awaitedNumber() != 0) {
-            // Two invited members must not elect each other, and start the group without its state.
-            parts.raft().onCommittedElsewhere(1);
-        }
+        schedule = seat.schedule();
+        groupId = seat.groupId();
+        nodeId = replica.raft().status().config().nodeId();
+        past = new PastSplits(nodeId, replica.raft().status(), state);
+        replica.apply().splits().allow(groupId);
     }
 
-    /** Starts a replica that a split has just created. Beside the parent's leader, it asks for votes until the other hosts have the group. */
-    public void startAsChild(final NewGroup split, final SnapshotReader firstSnapshot) {
-        parts.snapshots().load(firstSnapshot);
-        // In a later term, an empty replica that this one replaces may have confirmed a lease.
-        if (!split.mayHaveExisted() && parts.raft().term() == parts.log().baseTerm()) {
-            parts.raft().onFirstStart();
-        }
-        if (Objects.requireNonNull(split.start()).leads()) {
-            campaignTicks = parts.raft().status().config().electionTicks();
-        }
-    }
-
-    boolean isCampaigning() {
-        return campaignTicks > 0;
-    }
-
-    void tick() {
+    @Override
+    public void tick(final long nowNs) {
         askTicks--;
         if (open != null) {
             open.tick();
         }
-        final Raft raft = parts.raft();
-        if (campaignTicks > 0 && !parts.apply().isAwaitingRestore()) {
-            campaignTicks = raft.term() > parts.log().baseTerm() ? 0 : campaignTicks - 1;
-            if (campaignTicks > 0) {
-                raft.campaign();
-            }
-        }
-        for (int slot = 0; slot < raft.membership().memberCount(); slot++) {
-            links.checkMember(raft.membership().memberAt(slot));
-        }
+    }
+
+    @Override
+    public long quietTicks(final long nowNs) {
+        return replica.apply().isAtHand() && replica.apply().splits().awaited() != null ? 0 : IDLE;
     }
 
     /** An older release sends no invitations. So this replica invites its own host to each child that a snapshot has told it of. */
     private void standInForOlderMembers() {
-        final List<ChildGroup> children = parts.apply().splits().children();
-        while (seenChildren < children.size() && !parts.features().isAllowed(Feature.GROUP_NOTICES)) {
+        final List<ChildGroup> children = replica.apply().splits().children();
+        while (seenChildren < children.size() && !features.isAllowed(Feature.GROUP_NOTICES)) {
             final ChildGroup child = children.get(seenChildren++);
             // A restored log gets its origin after the splits of the old cluster. The restore has placed their groups
             // anew.
-            if (child.memberIds().contains(parts.config().nodeId())
+            if (child.memberIds().contains(nodeId)
                     && child.index()
-                            > parts.recovery().state().readOrigin().origin().index()) {
+                            > state.readOrigin().origin().index()) {
                 final Membership members = Membership.ofVoters(
                         child.memberIds().stream().mapToInt(id -> id).toArray());
                 host.onInvitation(new Invitation(
-                        child.groupId(), List.of(new Descent(parts.groupId(), child.index())), members, true));
+                        child.groupId(), List.of(new Descent(groupId, child.index())), members, true));
             }
         }
     }
 
-    private @Nullable Invitation invitationFor(final int peerId) {
-        final Raft raft = parts.raft();
-        final boolean isNeeded = (raft.isLeader() || raft.leaderId() == 0)
-                && raft.membership().contains(peerId)
-                && !raft.origins().sharesCommittedOrigin(peerId);
-        final Descent descent = isNeeded ? Descent.of(parts.origin().get()) : null;
-        return descent == null
-                ? null
-                : new Invitation(
-                        parts.groupId(), List.of(descent), Membership.ofVoters(parts.firstMembers()), raft.isLeader());
-    }
-
     /** Returns whether this replica will probably apply a split, and gets nearer to it. */
-    boolean approaches(final long splitIndex) {
-        final RaftStatus raft = parts.raft().status();
-        final long appliedIndex = parts.apply().appliedIndex();
+    public boolean approaches(final long splitIndex) {
+        final RaftStatus raft = replica.raft().status();
+        final long appliedIndex = replica.apply().appliedIndex();
         final boolean getsSnapshot = raft.leaderId() != 0 && raft.pendingSnapshotIndex() > raft.commitIndex();
         if (getsSnapshot || appliedIndex != progressIndex) {
             progressIndex = appliedIndex;
-            progressTick = parts.schedule().ticks();
+            progressTick = schedule.ticks();
         }
         return !hasPassed(splitIndex)
                 && raft.pendingSnapshotIndex() < splitIndex
-                && parts.schedule().ticks() - progressTick
+                && schedule.ticks() - progressTick
                         < (long) PATIENCE * raft.config().electionTicks();
     }
 
     private boolean hasPassed(final long splitIndex) {
         return past.isComplete(splitIndex)
-                || splitIndex <= parts.snapshots().newestIndex()
-                || splitIndex < parts.apply().appliedIndex();
+                || splitIndex <= snapshots.newestIndex()
+                || splitIndex < replica.apply().appliedIndex();
     }
 
-    int doWork() {
+    @Override
+    public int afterApply() {
         past.update();
-        final ApplyAgent apply = parts.apply();
+        final ApplyAgent apply = replica.apply();
         if (!apply.isAtHand()) {
             return 0;
         }
@@ -167,10 +152,10 @@ public final class ReplicaSplits implements SplitHandler {
             return 0;
         }
         // A later member was added by a leader that had completed the split.
-        final Membership members = parts.raft().membership();
-        if (members.contains(parts.config().nodeId())
+        final Membership members = replica.raft().membership();
+        if (members.contains(nodeId)
                 && !past.isComplete(index)
-                && !proceed(split, new Descent(parts.groupId(), index))) {
+                && !proceed(split, new Descent(groupId, index))) {
             return 0;
         }
         open = null;
@@ -188,18 +173,18 @@ public final class ReplicaSplits implements SplitHandler {
         final OpenSplit current = open == null ? begin(split, descent) : open;
         open = current;
         if (host.hasCommitted(split.groupId(), descent)) {
-            current.onReport(parts.config().nodeId(), Stage.COMPLETE);
+            current.onReport(nodeId, Stage.COMPLETE);
         }
         for (final int peerId : links.peerIds()) {
 
-            if (parts.features().isBlockedBy(peerId, Feature.SPLIT_REPORTS)) {
+            if (features.isBlockedBy(peerId, Feature.SPLIT_REPORTS)) {
                 current.onOlderMember(peerId);
             }
         }
         final Stage before = current.stage();
         final boolean isComplete = current.proceed();
         if (askTicks <= 0 || current.stage() != before) {
-            askTicks = parts.raft().status().config().heartbeatTicks();
+            askTicks = replica.raft().status().config().heartbeatTicks();
             for (final int peerId : links.peerIds()) {
                 peers.sendSplitStatus(peerId, split.groupId(), descent.index(), current.stage(), !isComplete);
             }
@@ -211,12 +196,12 @@ public final class ReplicaSplits implements SplitHandler {
     }
 
     private OpenSplit begin(final Split split, final Descent descent) {
-        final Raft raft = parts.raft();
-        final boolean isFirst = raft.isLeader() && parts.apply().appliedTerm() == raft.term();
+        final Raft raft = replica.raft();
+        final boolean isFirst = raft.isLeader() && replica.apply().appliedTerm() == raft.term();
         if (isFirst) {
             // The round of a read tells the followers of the commit before the next heartbeat.
             raft.requestRead();
-            parts.schedule().wakeUp();
+            schedule.wakeUp();
         }
         askTicks = 0;
         return new OpenSplit(
@@ -229,19 +214,18 @@ public final class ReplicaSplits implements SplitHandler {
     }
 
     private CompletableFuture<Void> store(final Split split, final Descent descent) {
-        final Membership members = parts.raft().membership();
-        final SnapshotHead head = parts.recovery()
-                .snapshots()
-                .nextHead(descent.index(), parts.apply().appliedTerm(), members);
+        final Membership members = replica.raft().membership();
+        final SnapshotHead head = replica.store()
+                .nextHead(descent.index(), replica.apply().appliedTerm(), members);
         final CompletableFuture<Void> stored = host.store(new NewGroup(
                 split.groupId(),
                 descent,
                 Membership.ofVoters(members.members()),
                 past.mayInclude(descent.index()),
-                new NewGroup.Start(head.term(), parts.raft().isLeader(), directory -> parts.snapshots()
+                new NewGroup.Start(head.term(), replica.raft().isLeader(), directory -> snapshots
                         .writeChild(split, head, directory))));
         final CompletableFuture<Void> unused =
-                stored.whenComplete((none, error) -> parts.schedule().wakeUp());
+                stored.whenComplete((none, error) -> schedule.wakeUp());
         return stored;
     }
 

@@ -12,6 +12,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.StateHashHandler;
+import io.balsa.node.replica.turn.Part;
 import io.balsa.node.status.NodeCounters;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for a report or a new peer.
  */
-public final class StateComparison implements StateHashHandler {
+public final class StateComparison implements StateHashHandler, Part {
     private final int nodeId;
     private final Raft raft;
     private final Origins origins;
@@ -49,6 +50,9 @@ public final class StateComparison implements StateHashHandler {
     private Replica[] others = {};
 
     private long comparedIndex;
+    /** A tick waits while the apply thread has the state. */
+    private boolean isTickOwed;
+
     private @Nullable PeerPublisher publisher;
 
     /** What this node knows about the state of another node. */
@@ -102,8 +106,45 @@ public final class StateComparison implements StateHashHandler {
         return exceptions;
     }
 
-    void tick() {
-        exceptions.tick();
+    @Override
+    public void tick(final long nowNs) {
+        isTickOwed = true;
+    }
+
+    @Override
+    public int beforeDrain(final long nowNs) {
+        if (isTickOwed && !apply.isLent()) {
+            isTickOwed = false;
+            exceptions.tick();
+        }
+        exceptions.doWork();
+        return afterApply();
+    }
+
+    @Override
+    public int afterApply() {
+        if (!apply.isLent()) {
+            compareAll();
+        }
+        return 0;
+    }
+
+    @Override
+    public long quietTicks(final long nowNs) {
+        return exceptions.owesAnswer() || (apply.isAtHand() && apply.exceptions().isInDoubt()) ? 0 : IDLE;
+    }
+
+    /** A received hash waits until this node has applied its index. */
+    @Override
+    public boolean watchesCore() {
+        boolean isWaiting = false;
+        for (final Replica other : others) {
+            isWaiting |= other.heardIndex != 0;
+        }
+        return isWaiting;
+    }
+
+    private void compareAll() {
         int different = 0;
         for (final Replica other : others) {
             tell(other);

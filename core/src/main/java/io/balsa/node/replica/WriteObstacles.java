@@ -2,64 +2,93 @@ package io.balsa.node.replica;
 
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.turn.Part;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateGuard;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells probes why ordinary writes fail although the group has a leader.
  *
- * <p>Threading: the consensus duty cycle calls {@link #tick}; any thread may call {@link #get}.
+ * <p>Threading: the consensus duty cycle calls all methods except {@link #get}, which any thread may call.
  */
 final class WriteObstacles implements Supplier<String> {
-    private final ReplicaParts parts;
+    private final Raft raft;
+    private final PublishedStatus status;
+    private final GracefulStop gracefulStop;
+    private final PeerReports reports;
     private final ClientRequests requests;
-    private volatile String seenAtTick = "";
+    private final @Nullable StateGuard guard;
+    private final int nodeId;
+    private final int patienceTicks;
+
+    private volatile String seenInCycle = "";
     private long commitIndex;
     private long uncommittedTicks;
 
-    WriteObstacles(final ReplicaParts parts, final ClientRequests requests) {
-        this.parts = parts;
+    WriteObstacles(
+            final NodeConfig config,
+            final Raft raft,
+            final PublishedStatus status,
+            final GracefulStop gracefulStop,
+            final PeerReports reports,
+            final ClientRequests requests,
+            final @Nullable StateGuard guard) {
+        this.raft = raft;
+        this.status = status;
+        this.gracefulStop = gracefulStop;
+        this.reports = reports;
         this.requests = requests;
+        this.guard = guard;
+        nodeId = config.nodeId();
+        patienceTicks = PartSettings.leaderWaitTicks(config);
     }
 
-    /** Looks for obstacles on other nodes. A replica that rests must not call this, because it would not see their end. */
     void tick() {
-        final Raft raft = parts.raft();
         uncommittedTicks =
                 raft.commitIndex() == commitIndex && raft.lastIndex() > commitIndex ? uncommittedTicks + 1 : 0;
         commitIndex = raft.commitIndex();
+    }
+
+    /** Looks for the obstacles that only the duty cycle can see. */
+    void update() {
         final String seen;
-        if (parts.gracefulStop().isAsked()) {
+        if (gracefulStop.isAsked()) {
             seen = "the node is stopping";
-        } else if (parts.reports().isLagging(raft.leaderId())) {
+        } else if (reports.isLagging(raft.leaderId())) {
             seen = "the leader reports a full disk, or a slow or paused state machine";
         } else {
-            seen = uncommittedTicks > AvailabilityCheck.leaderWaitTicks(parts.config())
-                    ? "the leader commits no entries"
-                    : "";
+            seen = uncommittedTicks > patienceTicks ? "the leader commits no entries" : "";
         }
-        if (!seen.equals(seenAtTick)) {
-            seenAtTick = seen;
+        if (!seen.equals(seenInCycle)) {
+            seenInCycle = seen;
         }
+    }
+
+    /** Returns through how many ticks the replica may sleep. No input reports the end of an obstacle. */
+    long quietTicks() {
+        return seenInCycle.isEmpty() ? Part.IDLE : raft.status().config().heartbeatTicks();
     }
 
     /** Returns the reason, or an empty text. */
     @Override
     public String get() {
-        final PublishedStatus status = parts.status();
         final boolean leads =
-                status.get(PublishedStatus.Figure.LEADER_ID) == parts.config().nodeId();
+                status.get(PublishedStatus.Figure.LEADER_ID) == nodeId;
         final Impairment impairment = status.impairment();
         if (leads && impairment != null) {
             return impairment.cause().text();
         }
-        final String seen = seenAtTick;
+        final String seen = seenInCycle;
         if (!seen.isEmpty()) {
             return seen;
         }
-        final StateGuard guard = parts.apply().rights().machine();
         if (guard != null) {
             return guard.whyNoWrites();
         }

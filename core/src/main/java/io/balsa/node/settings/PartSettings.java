@@ -5,15 +5,12 @@ import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;
+import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
-import io.balsa.node.replica.leadership.LeadershipNotice;
-import io.balsa.node.replica.peers.IndexReportHandler;
-import io.balsa.node.replica.peers.PeerPublisher;
-import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.DiskStateMachine;
@@ -25,6 +22,15 @@ import java.util.concurrent.TimeUnit;
 public final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
+
+    /** Maximum time that a healthy cluster needs to elect a leader that can commit, in milliseconds. */
+    private static final int LEADER_WAIT_MS = 5_000;
+
+    /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
+    private static final int MANY_ELECTIONS = 10;
+
+    /** The command version that a witness reports. A witness applies no commands, so this is higher than all real versions. */
+    public static final int WITNESS_VERSION = 65_535;
 
     private PartSettings() {}
 
@@ -53,7 +59,7 @@ public final class PartSettings {
      */
     public static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
         if (config.isOn(NodeSetting.WITNESS)) {
-            return IndexReportHandler.WITNESS;
+            return WITNESS_VERSION;
         }
         // With concealed secrets, peers need each other's keys, which follow the fields of a report.
         final StateGuard guard = stateMachine.stateGuard();
@@ -63,6 +69,39 @@ public final class PartSettings {
         return uses(config, Feature.COMMAND_VERSIONS)
                 ? Math.min(newest, config.getInt(NodeSetting.MAX_COMMAND_VERSION))
                 : 0;
+    }
+
+    /**
+     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. This time starts at the leader's last contact
+     * with a majority.
+     */
+    public static long leaseNs(final NodeConfig config) {
+        return RaftConfig.safeLeaseNs(config.get(NodeSetting.ELECTION_TICKS), tickNs(config));
+    }
+
+    /**
+     * Returns the most ticks between two turns of an awake replica on a busy host. A lease must outlast the wait for a heartbeat, the
+     * answers, and the wait for the next turn.
+     */
+    public static int longestGapTicks(final int electionTicks) {
+        return Math.max(1, electionTicks / 3);
+    }
+
+    /** Returns the length of a tick in nanoseconds. */
+    public static long tickNs(final NodeConfig config) {
+        return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS));
+    }
+
+    /** Returns the longest time that a healthy cluster needs to elect a leader that can commit, in ticks. */
+    public static int leaderWaitTicks(final NodeConfig config) {
+        return Math.max(
+                LEADER_WAIT_MS / config.getInt(NodeSetting.TICK_MS),
+                MANY_ELECTIONS * config.getInt(NodeSetting.ELECTION_TICKS));
+    }
+
+    /** Returns after how many ticks a leader with a blocked disk steps down, 0 for never. */
+    public static int syncStallTicks(final NodeConfig config) {
+        return -Math.floorDiv(-config.getInt(NodeSetting.SYNC_STALL_MS), config.getInt(NodeSetting.TICK_MS));
     }
 
     /** Returns the minimum election timeout. The maximum is twice as long. */
@@ -152,8 +191,8 @@ public final class PartSettings {
     public static int maxMessageLength(final int appendBytes, final int commandBytes) {
         final int maxPayloadLength = commandBytes + EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
         return Math.max(
-                PeerPublisher.maxMessageLength(appendBytes, maxPayloadLength),
-                SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
+                PeerMessage.maxAppendLength(appendBytes, maxPayloadLength),
+                PeerMessage.maxPartLength(SnapshotConfig.MAX_CHUNK_LENGTH));
     }
 
     /** Returns the settings of the consensus core, with new random seeds. */
@@ -164,7 +203,7 @@ public final class PartSettings {
                 .maxInflightAppends(config.getInt(NodeSetting.INFLIGHT_MAX))
                 .maxUncommittedEntries(config.getInt(NodeSetting.UNCOMMITTED_MAX))
                 .eagerCommit(config.isOn(NodeSetting.EAGER_COMMIT))
-                .leaseDurationNs(LeadershipNotice.leaseNs(config))
+                .leaseDurationNs(leaseNs(config))
                 .maxApplyAheadEntries(config.isOn(NodeSetting.APPLY_BEFORE_PERSIST) ? Integer.MAX_VALUE : 0)
                 .quietStart(true)
                 .stepDownOnRemoval(false)

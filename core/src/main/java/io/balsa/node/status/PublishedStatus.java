@@ -14,13 +14,14 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -41,15 +42,14 @@ public final class PublishedStatus {
         APPLIED_INDEX,
         SNAPSHOT_INDEX,
         FAILED_SNAPSHOT_INDEX,
-        SYNCS,
-        SLOW_SYNCS,
-        SLOW_SYNC_NS,
         LOG_ORIGIN,
         COMMAND_VERSION
     }
 
-    private final AtomicLongArray figures = new AtomicLongArray(Figure.values().length);
-    private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
+    private static final VarHandle FIGURE = MethodHandles.arrayElementVarHandle(long[].class);
+
+    private final long[] figures = new long[Figure.values().length];
+    private volatile Membership membership = Membership.NONE;
     private volatile Supplier<List<Member>> addresses = List::of;
     private volatile Supplier<@Nullable Impairment> shared = () -> null;
     private volatile Supplier<String> obstacles = () -> "";
@@ -59,6 +59,7 @@ public final class PublishedStatus {
     private volatile Impairment.@Nullable Cause cause;
     private volatile long impairedSinceNs;
     private volatile @Nullable ReplicaLog log;
+    private volatile @Nullable LogSyncAgent sync;
 
     /** @param clock clock of the duty cycle */
     public PublishedStatus(final NodeConfig config, final NanoClock clock) {
@@ -68,20 +69,20 @@ public final class PublishedStatus {
     }
 
     public long get(final Figure figure) {
-        return figures.getAcquire(figure.ordinal());
+        return (long) FIGURE.getAcquire(figures, figure.ordinal());
     }
 
     private void set(final Figure figure, final long value) {
-        figures.setRelease(figure.ordinal(), value);
+        FIGURE.setRelease(figures, figure.ordinal(), value);
     }
 
     public long stateAgeNs() {
         return stateAge.ns(clock.nanoTime());
     }
 
-    /** See {@link StateAge#rest}. */
-    public void rest(final @Nullable AtomicLong watchedAtNs) {
-        stateAge.rest(watchedAtNs);
+    /** See {@link StateAge#onCurrent}. */
+    public void onCurrent(final AtomicLong watchedAtNs, final boolean staysCurrent) {
+        stateAge.onCurrent(watchedAtNs, staysCurrent);
     }
 
     public boolean rejectsWrites() {
@@ -122,7 +123,7 @@ public final class PublishedStatus {
     }
 
     public Membership membership() {
-        return membership.getAcquire();
+        return membership;
     }
 
     public List<Member> members() {
@@ -158,7 +159,7 @@ public final class PublishedStatus {
 
     /** Records that the node has stopped. It is not the leader any more, and does not learn who the next leader is. */
     public void onStopped() {
-        stateAge.rest(null);
+        stateAge.endWatch();
         set(Figure.ROLE, Role.FOLLOWER.ordinal());
         set(Figure.LEADER_ID, 0);
     }
@@ -181,12 +182,16 @@ public final class PublishedStatus {
         set(Figure.LEADER_ID, raft.leaderId());
         set(Figure.TERM, raft.term());
         set(Figure.FIRST_INDEX, raft.status().baseIndex() + 1);
+        updateIndexes(raft);
+        // Each store of a reference makes work for the garbage collector.
+        if (!raft.membership().equals(membership)) {
+            membership = raft.membership();
+        }
+    }
+
+    public void updateIndexes(final Raft raft) {
         set(Figure.LAST_INDEX, raft.lastIndex());
         set(Figure.COMMIT_INDEX, raft.commitIndex());
-        // Each store of a reference makes work for the garbage collector.
-        if (!raft.membership().equals(membership.getPlain())) {
-            membership.setRelease(raft.membership());
-        }
     }
 
     public void update(final ApplyAgent apply) {
@@ -199,9 +204,13 @@ public final class PublishedStatus {
         set(Figure.FAILED_SNAPSHOT_INDEX, snapshots.failedIndex());
     }
 
-    public void update(final LogSyncAgent sync) {
-        set(Figure.SYNCS, sync.syncCount());
-        set(Figure.SLOW_SYNCS, sync.slowSyncCount());
-        set(Figure.SLOW_SYNC_NS, sync.slowSyncNs());
+    public void useSync(final LogSyncAgent ofLoop) {
+        sync = ofLoop;
+    }
+
+    /** Returns a counter of the loop's syncs, 0 before the replica has started. */
+    public long ofSyncs(final ToLongFunction<LogSyncAgent> counter) {
+        final LogSyncAgent current = sync;
+        return current == null ? 0 : counter.applyAsLong(current);
     }
 }

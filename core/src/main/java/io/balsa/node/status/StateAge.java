@@ -20,18 +20,20 @@ public final class StateAge {
     public static final long NONE = Long.MAX_VALUE;
 
     /** Last time at which the state contained everything that was committed. Initially, the time at which the node started. */
-    private final AtomicLong currentAtNs;
+    private volatile long currentAtNs;
 
     /** Like {@link #currentAtNs}, but not updated for some ticks after a pause. */
-    private final AtomicLong provenAtNs = new AtomicLong(NONE);
+    private volatile long provenAtNs = NONE;
 
     private final long pauseNs;
     private final int noticeTicks;
     private long tickAtNs;
     private int doubtfulTicks;
     private volatile boolean wasEverCurrent;
-    /** While the replica rests without ticks: the last time at which its loop would have noticed a missing leader. */
-    private volatile @Nullable AtomicLong restingAtNs;
+    /** The last time at which the loop would have noticed a missing leader. */
+    private volatile @Nullable AtomicLong watchedAtNs;
+    /** Whether the state stays up to date without ticks, as long as the loop notices nothing. */
+    private volatile boolean isWatched;
 
     private long notedIndex = NONE;
     private long notedAtNs;
@@ -43,7 +45,7 @@ public final class StateAge {
      * @param noticeTicks maximum number of ticks until the node notices that its leader is gone
      */
     StateAge(final long startNs, final long pauseNs, final int noticeTicks) {
-        currentAtNs = new AtomicLong(startNs);
+        currentAtNs = startNs;
         this.pauseNs = pauseNs;
         this.noticeTicks = noticeTicks;
         tickAtNs = startNs;
@@ -54,24 +56,31 @@ public final class StateAge {
      * have noticed yet that its leader is gone. Returns {@link #NONE} if the state was never known to be up to date.
      */
     long provenNs(final long nowNs) {
-        final long atNs = provenAtNs.getAcquire();
+        final long atNs = provenAtNs;
         return atNs == NONE ? NONE : Math.max(0, nowNs - atNs);
     }
 
     /** Returns the age of the state in nanoseconds. The result is at most the time since the node started. */
     long ns(final long nowNs) {
-        final AtomicLong resting = restingAtNs;
-        return Math.max(0, nowNs - (resting == null ? currentAtNs : resting).getAcquire());
+        final AtomicLong watched = isWatched ? watchedAtNs : null;
+        return Math.max(0, nowNs - (watched == null ? currentAtNs : watched.getAcquire()));
     }
 
-    /** Begins a rest, or ends it with null. */
-    void rest(final @Nullable AtomicLong watchedAtNs) {
-        final AtomicLong before = restingAtNs;
-        if (before != watchedAtNs) {
-            if (before != null) {
-                currentAtNs.setRelease(Math.max(currentAtNs.getPlain(), before.getPlain()));
-            }
-            restingAtNs = watchedAtNs;
+    /** Records, without a tick, that the state was up to date when the loop last checked the other hosts. */
+    void onCurrent(final AtomicLong checkedAtNs, final boolean staysCurrent) {
+        if (watchedAtNs == null) {
+            watchedAtNs = checkedAtNs;
+            wasEverCurrent = true;
+        }
+        currentAtNs = Math.max(currentAtNs, checkedAtNs.getPlain());
+        isWatched = staysCurrent;
+    }
+
+    /** Lets the state get older from now on. */
+    void endWatch() {
+        final AtomicLong watched = watchedAtNs;
+        if (isWatched && watched != null) {
+            onCurrent(watched, false);
         }
     }
 
@@ -93,9 +102,9 @@ public final class StateAge {
             notedAtNs = nowNs;
         }
         if (appliedIndex >= notedIndex) {
-            currentAtNs.setRelease(notedAtNs);
+            currentAtNs = notedAtNs;
             if (doubtfulTicks == 0) {
-                provenAtNs.setRelease(notedAtNs);
+                provenAtNs = notedAtNs;
             }
             wasEverCurrent = true;
             notedIndex = NONE;

@@ -2,8 +2,11 @@ package io.balsa.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.node.events.GroupEvents;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.pool.BufferPool;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,12 +26,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TurnsTest {
     private static final int ELECTION_TICKS = 40;
 
-    private final ReadyList ready = new ReadyList(() -> {});
-    private final TickList ticks = new TickList(ELECTION_TICKS);
-    private final GroupEvents events = new GroupEvents();
+    private final Replicas loop = new Replicas(
+            NodeConfig.builder()
+                    .clusterId(1)
+                    .nodeId(1)
+                    .members(new Member(1, "127.0.0.1", 1, 2))
+                    .dataDirectory(Path.of("unused"))
+                    .set(NodeSetting.ELECTION_TICKS, ELECTION_TICKS)
+                    .build(),
+            () -> 0,
+            () -> {});
+    private final ReadyList ready = loop.ready();
+    private final TickList ticks = loop.ticks();
 
     private List<Slot> slots(final int count) {
-        return Stream.generate(() -> new Slot(ready, ticks, events))
+        return Stream.generate(loop::newSlot)
                 .limit(count)
                 .toList();
     }

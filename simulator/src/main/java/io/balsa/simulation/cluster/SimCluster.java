@@ -10,7 +10,6 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.Effects;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.network.NetworkWeather;
-import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.network.SimNetwork;
 import io.balsa.simulation.safety.ActingLeaderChecker;
 import io.balsa.simulation.safety.Checkers;
@@ -309,8 +308,8 @@ public final class SimCluster {
         return groupCheckers.computeIfAbsent(groupId, unused -> new Checkers(settings.nodeCount()));
     }
 
-    private Checkers checkersOf(final SimMessage message) {
-        return hosts.checkersOf(message);
+    private Checkers checkersOf(final int groupId) {
+        return hosts.checkersOf(groupId);
     }
 
     public SimHosts hosts() {

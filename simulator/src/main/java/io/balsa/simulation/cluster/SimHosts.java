@@ -5,7 +5,6 @@ import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedAgents;
 import io.balsa.simulation.fault.Fault;
-import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.safety.Checkers;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,7 +29,7 @@ public interface SimHosts {
     /** A process has ended within a cycle, or without agents during its start. */
     Ending onDied(SimMachine machine, @Nullable SteppedAgents agents, Throwable reason);
 
-    Checkers checkersOf(SimMessage message);
+    Checkers checkersOf(int groupId);
 
     /** Repairs the damage that a host complains about. Returns false if there is no such damage. */
     boolean mend(SimMachine machine, Throwable complaint);

@@ -7,7 +7,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedAgents;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.fault.Fault;
-import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.safety.NodeWatch;
 import io.balsa.simulation.service.AlarmMachine;
@@ -93,7 +92,7 @@ final class SimNodes implements SimHosts {
     }
 
     @Override
-    public Checkers checkersOf(final SimMessage message) {
+    public Checkers checkersOf(final int groupId) {
         return cluster.checkers();
     }
 

@@ -95,7 +95,7 @@ final class GroupCalm {
     private static boolean agrees(final SimReplica replica, final SimReplica leader) {
         return replica.isRunning()
                 && replica.raft().mayVote()
-                && replica.view().parts().status().impairment() == null
+                && replica.view().replica().status().impairment() == null
                 && replica.raft().leaderId() == leader.hostId()
                 && replica.view().appliedIndex() == leader.raft().lastIndex()
                 && replica.view().stateHash() == leader.view().stateHash();

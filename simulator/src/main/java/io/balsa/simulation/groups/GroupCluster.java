@@ -1,7 +1,6 @@
 package io.balsa.simulation.groups;
 
 import io.balsa.disk.SimDisk;
-import io.balsa.network.PeerMessage;
 import io.balsa.node.Environment;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
@@ -15,7 +14,6 @@ import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.Fault;
-import io.balsa.simulation.network.SimMessage;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.service.CommandTrouble;
 import io.balsa.statemachine.StateMachine;
@@ -93,8 +91,8 @@ public final class GroupCluster implements SimHosts {
     }
 
     @Override
-    public Checkers checkersOf(final SimMessage message) {
-        return cluster.checkers(PeerMessage.groupId(message.buffer(), 0, message.length()));
+    public Checkers checkersOf(final int groupId) {
+        return cluster.checkers(groupId);
     }
 
     @Override

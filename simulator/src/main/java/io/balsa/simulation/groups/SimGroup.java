@@ -78,8 +78,8 @@ final class SimGroup {
     /** Learns from the replica on a host, and from its parent. */
     void look(final int hostId) {
         if (on(hostId).isRunning() && (origin == 0 || firstMembers.length == 0)) {
-            firstMembers = on(hostId).view().parts().firstMembers();
-            origin = origin == 0 ? on(hostId).view().parts().origin().committedNumber() : origin;
+            firstMembers = on(hostId).group().firstMembers();
+            origin = origin == 0 ? on(hostId).view().replica().local().origin().committedNumber() : origin;
         }
         if (parent != null && !isSplitComplete) {
             final SimReplica source = parent.on(hostId);

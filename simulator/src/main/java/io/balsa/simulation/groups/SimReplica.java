@@ -96,7 +96,7 @@ final class SimReplica {
     private void noteDisk(final ReplicaView replica) {
         durableIndex = replica.raft().persistedIndex();
         passedIndex =
-                Math.max(replica.appliedIndex() - 1, replica.parts().snapshots().newestIndex());
+                Math.max(replica.appliedIndex() - 1, replica.replica().snapshots().newestIndex());
         mayVote = replica.raft().mayVote();
         if (mayVote) {
             require(
@@ -275,6 +275,6 @@ final class SimReplica {
         return "node=" + hostId() + " " + raft().role() + " term=" + raft().term() + " leader=" + raft().leaderId()
                 + " last=" + raft().lastIndex() + " applied=" + view().appliedIndex() + " mayVote=" + raft().mayVote()
                 + " " + raft().membership() + " impairment="
-                + view().parts().status().impairment();
+                + view().replica().status().impairment();
     }
 }

@@ -6,8 +6,8 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogRange;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.ReplicaView;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.Moments;
 import io.balsa.simulation.RunTrace;
@@ -71,7 +71,7 @@ public final class NodeWatch {
 
     /** A process of the node has started. */
     public void onStart(final ReplicaView node) {
-        isWitness = node.parts().config().isOn(NodeSetting.WITNESS);
+        isWitness = node.replica().features().ownCommandVersion() == PartSettings.WITNESS_VERSION;
         ledTerm = 0;
         commitIndex = 0;
         membership = node.raft().membership();
@@ -168,7 +168,7 @@ public final class NodeWatch {
         final long lastIndex = node.raft().lastIndex();
         while (log.lastIndex() < lastIndex) {
             final long count = Math.min(MOST_ENTRIES, lastIndex - log.lastIndex());
-            node.parts().log().map(log.lastIndex() + 1, (int) count, Integer.MAX_VALUE, range);
+            node.replica().log().map(log.lastIndex() + 1, (int) count, Integer.MAX_VALUE, range);
             final DirectBuffer buffer = range.buffer();
             int offset = range.offset();
             for (int i = 0; i < range.entryCount(); i++) {

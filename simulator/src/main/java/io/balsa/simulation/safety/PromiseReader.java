@@ -3,6 +3,7 @@ package io.balsa.simulation.safety;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
+import io.balsa.network.MessageList;
 import io.balsa.network.PeerMessage;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.Moments;
@@ -12,7 +13,8 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.network.MessageText;
 import io.balsa.simulation.network.MessageWatch;
 import io.balsa.simulation.network.SimMessage;
-import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.agrona.DirectBuffer;
 
 /**
  * Extracts the promises in the messages between nodes: votes and acknowledged entries.
@@ -23,18 +25,19 @@ public final class PromiseReader implements MessageWatch {
     public static final String PROPERTY = "every message makes sense";
 
     private final SimScheduler scheduler;
-    private final Function<SimMessage, Checkers> checkersOf;
+    private final IntFunction<Checkers> checkersOf;
     private final Moments moments;
     private final RunTrace trace;
     private final SnapshotWatch snapshots;
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final VoteReplyDecoder voteReply = new VoteReplyDecoder();
     private final AppendReplyDecoder appendReply = new AppendReplyDecoder();
+    private final MessageList lists = new MessageList();
     private final MessageText text = new MessageText();
 
     public PromiseReader(
             final SimScheduler scheduler,
-            final Function<SimMessage, Checkers> checkersOf,
+            final IntFunction<Checkers> checkersOf,
             final Moments moments,
             final SnapshotWatch snapshots,
             final RunTrace trace) {
@@ -48,7 +51,7 @@ public final class PromiseReader implements MessageWatch {
     @Override
     public void onSend(final SimMessage message) {
         final int templateId = PeerMessage.templateId(message.buffer(), 0);
-        final Checkers checkers = checkersOf.apply(message);
+        final Checkers checkers = checkersOf.apply(PeerMessage.groupId(message.buffer(), 0, message.length()));
         checkers.onMessage(scheduler.nowNs());
         if (templateId == VoteReplyDecoder.TEMPLATE_ID) {
             onVoteReply(message, checkers);
@@ -56,12 +59,19 @@ public final class PromiseReader implements MessageWatch {
             onAppendReply(message, checkers);
         } else if (templateId == VoteRequestDecoder.TEMPLATE_ID) {
             onVoteRequest(message);
+        } else if (MessageList.isList(message.buffer(), 0, message.length())) {
+            lists.forEachRow(message.from(), message.buffer(), 0, message.length(), this::onRow);
         } else {
             snapshots.onSend(templateId, message);
         }
         if (trace != RunTrace.NONE) {
             show(message);
         }
+    }
+
+    private boolean onRow(final int from, final DirectBuffer row, final int offset, final int length) {
+        checkersOf.apply(PeerMessage.groupId(row, offset, length)).onMessage(scheduler.nowNs());
+        return true;
     }
 
     private void show(final SimMessage message) {

@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.log.ReplicaLog;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class Fitness {
 
     // Checked once per election timeout.
     private long checkedAtNs;
+    private long askedAtNs;
     private long awaitedIndex;
     private boolean isBehindLeader;
     private boolean isStateFull;
@@ -60,10 +62,11 @@ public final class Fitness {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
         stallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
-        tickNs = LeadershipNotice.tickNs(config);
+        tickNs = PartSettings.tickNs(config);
         sinceNs = startNs;
         toldAtNs = startNs - electionTicks * tickNs;
         checkedAtNs = startNs;
+        askedAtNs = startNs;
         isImpaired = !raft.mayVote();
         cause = isImpaired ? Cause.REJOIN : null;
     }
@@ -76,7 +79,8 @@ public final class Fitness {
      */
     public void tick(final long tickAtNs, final boolean rejectsWrites, final boolean isStuck) {
         nowNs = tickAtNs;
-        checkLeaderAndState();
+        checkLeader();
+        checkState(nowNs);
         final Cause found = find(rejectsWrites, isStuck);
         // A row of short pauses is not one long pause.
         if (cause == null || (isPause(found) && apply.appliedIndex() != appliedIndex)) {
@@ -96,16 +100,21 @@ public final class Fitness {
         }
     }
 
-    private void checkLeaderAndState() {
-        final boolean isDue = nowNs - checkedAtNs >= electionTicks * tickNs;
-
-        if (isDue) {
+    private void checkLeader() {
+        if (nowNs - checkedAtNs >= electionTicks * tickNs) {
             checkedAtNs = nowNs;
             isBehindLeader = raft.commitIndex() < awaitedIndex;
             awaitedIndex = raft.leaderCommitIndex();
         }
         isBehindLeader &= raft.commitIndex() < raft.leaderCommitIndex();
-        if ((isDue || isStateFull) && apply.diskState() != null && apply.isAtHand()) {
+    }
+
+    /** Asks a state on disk whether it has room, once per election timeout. This needs no tick. */
+    public void checkState(final long atNs) {
+        if (apply.diskState() != null
+                && (isStateFull || atNs - askedAtNs >= electionTicks * tickNs)
+                && apply.isAtHand()) {
+            askedAtNs = atNs;
             isStateFull = apply.state().isDiskFull();
         }
     }
@@ -151,6 +160,11 @@ public final class Fitness {
         return sinceNs;
     }
 
+    /** Returns the applied index at the last tick. */
+    public long appliedIndex() {
+        return appliedIndex;
+    }
+
     /** Returns the duration of the impairment. */
     long ticks() {
         return (nowNs - sinceNs) / tickNs;
@@ -163,6 +177,9 @@ public final class Fitness {
 
     /** Returns through how many ticks the replica may sleep. Only a tick repeats the report, and sees the end of a cause. */
     public long quietTicks() {
-        return cause == null ? Long.MAX_VALUE : cause == Cause.FULL_DISK || !raft.mayVote() ? electionTicks : 0;
+        if (cause == null) {
+            return isStateFull ? 0 : Long.MAX_VALUE;
+        }
+        return cause == Cause.FULL_DISK || !raft.mayVote() ? electionTicks : 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.node.replica.leadership;
 
 import io.balsa.consensus.Raft;
+import io.balsa.node.replica.turn.Schedule;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -12,13 +13,15 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GracefulStop {
     private final int patienceTicks;
+    private final Schedule schedule;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile boolean asked;
     private int elapsedTicks;
     private boolean isHandingOver;
 
     /** @param patienceTicks number of ticks after which the node stops even if it is still the leader */
-    public GracefulStop(final int patienceTicks) {
+    public GracefulStop(final int patienceTicks, final Schedule schedule) {
+        this.schedule = schedule;
         this.patienceTicks = patienceTicks;
     }
 
@@ -29,6 +32,7 @@ public final class GracefulStop {
     /** Asks the node to prepare for the stop. {@link #await} waits until the node is ready. */
     public void ask() {
         asked = true;
+        schedule.wakeUp();
     }
 
     /**

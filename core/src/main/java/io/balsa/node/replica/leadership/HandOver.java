@@ -90,11 +90,6 @@ public final class HandOver {
         return nextAfter(0, ALL) != 0;
     }
 
-    /** Returns whether another member that passes a test can become leader. */
-    public boolean hasSuccessor(final IntPredicate test) {
-        return nextIn(0, slotsWhere(test)) != 0;
-    }
-
     /**
      * Lets the possible successors take turns. Returns the next one after a member, or 0 if there is none.
      *
@@ -129,7 +124,7 @@ public final class HandOver {
     }
 
     /** Returns whether a member can take over from this leader. */
-    boolean canLead(final int memberId) {
+    public boolean canLead(final int memberId) {
         return memberId != raft.leaderId()
                 && raft.membership().isVoter(memberId)
                 && !raft.membership().isWitness(memberId);

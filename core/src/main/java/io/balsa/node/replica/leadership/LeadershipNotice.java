@@ -4,16 +4,17 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.RaftConfig;
 import io.balsa.monitoring.Callbacks;
 import io.balsa.network.Feature;
 import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.turn.Part;
+import io.balsa.node.replica.turn.Schedule;
+import io.balsa.node.settings.PartSettings;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Notifies listeners when this node becomes leader, and when it may lose leadership. The second notification comes before another node can
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
-public final class LeadershipNotice {
+public final class LeadershipNotice implements Part {
     private static final System.Logger LOGGER = System.getLogger("io.balsa.node.RaftNode");
     /** Ticks by which a lease must outlast the heartbeat interval, because ticks and heartbeats may be late. */
     private static final int SPARE_TICKS = 2;
@@ -38,7 +39,8 @@ public final class LeadershipNotice {
     private final Raft raft;
     private final ApplyAgent apply;
     private final Features features;
-    /** Longest time between two calls of {@link #update}. */
+    private final Schedule schedule;
+    /** Longest time between two calls of {@link #beforeDrain} while a lease is about to end. */
     private final long gapNs;
 
     private final List<Told> listeners = new CopyOnWriteArrayList<>();
@@ -48,34 +50,15 @@ public final class LeadershipNotice {
             final Raft raft,
             final ApplyAgent apply,
             final Features features,
-            final boolean hasGroups) {
+            final long gapNs,
+ final Schedule schedule) {
+        this.schedule = schedule;
         this.config = config;
         this.raft = raft;
         this.apply = apply;
         this.features = features;
-        gapNs = tickNs(config) * (hasGroups ? longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1);
+        this.gapNs = gapNs;
         raft.wantLease(false);
-    }
-
-    /**
-     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. This time starts at the leader's last contact
-     * with a majority.
-     */
-    public static long leaseNs(final NodeConfig config) {
-        return RaftConfig.safeLeaseNs(config.get(NodeSetting.ELECTION_TICKS), tickNs(config));
-    }
-
-    /**
-     * Returns the most ticks between two turns of an awake replica on a busy host. A lease must outlast the wait for a heartbeat, the
-     * answers, and the wait for the next turn.
-     */
-    public static int longestGapTicks(final int electionTicks) {
-        return Math.max(1, electionTicks / 3);
-    }
-
-    /** Returns the length of a tick in nanoseconds. */
-    public static long tickNs(final NodeConfig config) {
-        return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS));
     }
 
     /**
@@ -84,7 +67,7 @@ public final class LeadershipNotice {
      * @throws IllegalStateException if the lease would be too short with the settings of this node
      */
     public void add(final LeadershipListener listener) {
-        if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS - 1) * tickNs(config) + gapNs) {
+        if (PartSettings.leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS - 1) * PartSettings.tickNs(config) + gapNs) {
             throw new IllegalStateException(
                     "with these settings, the lease of a leader is too short for a leadership listener: election.ticks="
                             + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="
@@ -92,14 +75,20 @@ public final class LeadershipNotice {
                             + "; set election.ticks to several times heartbeat.ticks");
         }
         listeners.add(new Told(listener));
+        schedule.wakeUp();
     }
 
     /** Notifies the listeners of changes. Called before any message is sent that could help to elect another node. */
-    public void update(final long nowNs) {
+    @Override
+    public int beforeDrain(final long nowNs) {
         raft.allowLease(features.isAllowed(Feature.LEASES));
-        if (listeners.isEmpty()) {
-            return;
+        if (!listeners.isEmpty()) {
+            update(nowNs);
         }
+        return 0;
+    }
+
+    private void update(final long nowNs) {
         final boolean isLeading = raft.tryLease(nowNs + gapNs) && apply.appliedTerm() == raft.term();
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
@@ -109,19 +98,29 @@ public final class LeadershipNotice {
         }
     }
 
+    /** A leader sleeps until its next heartbeat if the lease lasts that long. */
+    @Override
+    public long quietTicks(final long nowNs) {
+        if (listeners.isEmpty()) {
+            return IDLE;
+        }
+        final long ticks = config.get(NodeSetting.HEARTBEAT_TICKS) - 1;
+        return !isSteadyUntil(nowNs + ticks * PartSettings.tickNs(config)) ? 0 : raft.isLeader() ? ticks : IDLE;
+    }
+
     /** Returns whether {@link #update} has nothing to report up to a time, if no input arrives. */
-    public boolean isSteadyUntil(final long timeNs) {
+    private boolean isSteadyUntil(final long timeNs) {
         final long term = raft.isLeader() ? raft.term() : NOT_LEADING;
         for (int i = 0; i < listeners.size(); i++) {
             if (listeners.get(i).term != term) {
                 return false;
             }
         }
-        return listeners.isEmpty() || !raft.isLeader() || raft.status().holdsLease(timeNs + gapNs);
+        return !raft.isLeader() || raft.status().holdsLease(timeNs + gapNs);
     }
 
-    /** Returns whether {@link #update} must watch a lease. */
-    public boolean needsTurns() {
+    @Override
+    public boolean watchesCore() {
         return raft.isLeader() && !listeners.isEmpty();
     }
 

@@ -9,6 +9,7 @@ import io.balsa.log.LogStore;
 import io.balsa.node.ChangeException;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.status.PublishedStatus;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -36,6 +37,7 @@ public final class AdminRequests {
     private final int nodeId;
     private final Raft raft;
     private final HandOver handOver;
+    private final Schedule schedule;
     private final PublishedStatus status;
     private final MembershipRequests memberships;
     private final Newcomers newcomers;
@@ -59,7 +61,9 @@ public final class AdminRequests {
             final Addresses addresses,
             final IntPredicate isConnected,
             final IntPredicate isTooOld,
-            final WitnessRule witnessRule) {
+            final WitnessRule witnessRule,
+ final Schedule schedule) {
+        this.schedule = schedule;
         nodeId = config.nodeId();
         raft = handOver.raft();
         this.handOver = handOver;
@@ -90,6 +94,7 @@ public final class AdminRequests {
         }
         final CompletableFuture<Membership> done = new CompletableFuture<>();
         memberships.begin(wanted, expectedVoters, done);
+        schedule.wakeUp();
         return done;
     }
 
@@ -147,16 +152,12 @@ public final class AdminRequests {
 
     private void ask(final Request request) {
         requests.add(request);
+        schedule.wakeUp();
         // This method adds the request and then reads "closed". close() sets "closed" and then empties the queue. So at
         // least one of the two methods sees the request.
         if (closed) {
             refuseRequests();
         }
-    }
-
-    /** Returns whether there are new requests. */
-    public boolean isPending() {
-        return !requests.isEmpty();
     }
 
     /**
@@ -247,6 +248,6 @@ public final class AdminRequests {
 
     /** Returns whether any request has not ended yet. */
     public boolean isUnderWay() {
-        return isPending() || !transfers.isEmpty() || memberships.isUnderWay();
+        return !requests.isEmpty() || !transfers.isEmpty() || memberships.isUnderWay();
     }
 }

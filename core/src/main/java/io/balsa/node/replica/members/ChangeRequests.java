@@ -11,6 +11,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.node.ChangeException;
 import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.turn.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for requests.
  */
-public final class ChangeRequests {
+public final class ChangeRequests implements Part {
     private record Outcome(ResponseStatus status, String text) {}
 
     private record Waiting(long connectionId, long correlationId, CompletableFuture<Outcome> outcome) {}
@@ -117,13 +118,19 @@ public final class ChangeRequests {
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
     }
 
-    /** Returns whether a request waits for its outcome, or for room in the egress ring. */
-    public boolean owesAnswer() {
-        return !waiting.isEmpty();
+    @Override
+    public int beforeDrain(final long nowNs) {
+        return adminRequests.doWork();
+    }
+
+    @Override
+    public long quietTicks(final long nowNs) {
+        return !waiting.isEmpty() || adminRequests.isUnderWay() ? 0 : IDLE;
     }
 
     /** Answers the requests whose change has succeeded or failed. Returns their number. */
-    public int doWork() {
+    @Override
+    public int afterApply() {
         final int count = waiting.size();
         if (count > 0) {
             waiting.removeIf(this::answer);

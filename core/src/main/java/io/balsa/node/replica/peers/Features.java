@@ -4,7 +4,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
-import java.util.function.IntUnaryOperator;
+import io.balsa.network.Transport;
 
 /**
  * Decides what a group may use, given the releases of its members. {@link Feature} has the table.
@@ -17,27 +17,33 @@ public final class Features {
     private final int nodeId;
     private final RaftStatus raft;
     private final PeerReports reports;
-    private IntUnaryOperator versionOf = peerId -> ProtocolVersions.NONE;
+    private final Transport transport;
 
-    public Features(final int nodeId, final RaftStatus raft, final PeerReports reports) {
+    public Features(final int nodeId, final RaftStatus raft, final PeerReports reports, final Transport transport) {
+        this.transport = transport;
         this.nodeId = nodeId;
         this.raft = raft;
         this.reports = reports;
     }
 
-    /** Sets the source of each peer's protocol version. Until then, no peer is connected. */
-    public void connect(final IntUnaryOperator versions) {
-        versionOf = versions;
-    }
-
     /** Returns whether a peer is connected and has sent its first message, which contains its newest command version. */
     public boolean isConnected(final int peerId) {
-        return versionOf.applyAsInt(peerId) != ProtocolVersions.NONE && reports.hasHeardFrom(peerId);
+        return transport.version(peerId) != ProtocolVersions.NONE && reports.hasHeardFrom(peerId);
+    }
+
+    /** Returns whether a peer is connected, and does not report that it is impaired. */
+    public boolean isFit(final int peerId) {
+        return isConnected(peerId) && !reports.isLagging(peerId);
     }
 
     /** Returns whether a connected peer runs as a witness. */
     public boolean isWitness(final int peerId) {
         return reports.isWitness(peerId);
+    }
+
+    /** Returns the newest command version that this node can apply. */
+    public int ownCommandVersion() {
+        return reports.ownCommandVersion();
     }
 
     /** Returns whether no other member keeps a feature off. */
@@ -47,7 +53,7 @@ public final class Features {
 
     /** Returns whether a peer keeps a feature off. */
     public boolean isBlockedBy(final int peerId, final Feature feature) {
-        return peerId != nodeId && feature.isBlockedBy(versionOf.applyAsInt(peerId));
+        return peerId != nodeId && feature.isBlockedBy(transport.version(peerId));
     }
 
     /** Returns one bit for the slot of each other member that keeps a feature off. */

@@ -7,11 +7,6 @@ package io.balsa.node.replica.peers;
  * <p>Threading: the transport's thread.
  */
 public interface IndexReportHandler {
-    /**
-     * The command version that a witness reports. It is higher than all real versions. A witness applies no commands, so it accepts any
-     * version.
-     */
-    int WITNESS = 65_535;
 
     /**
      * Called when a connection to a peer is ready. Messages that are sent during this call precede all others on the connection, except the

@@ -70,10 +70,14 @@ final class OriginTransport implements Transport {
 
     @Override
     public int doWork(final long nowNs) {
+        tellAll();
+        return transport.doWork(nowNs);
+    }
+
+    void tellAll() {
         for (int i = 0; i < peers.size(); i++) {
             isTold(peers.get(i).id);
         }
-        return transport.doWork(nowNs);
     }
 
     private boolean isTold(final int peerId) {

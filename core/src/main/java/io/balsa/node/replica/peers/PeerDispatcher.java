@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * the reason. The transport then closes the connection, because after damage the start of the next message is unknown.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the
- * log. Allocates memory only when a peer connects for the first time, an address arrives, or a message is invalid.
+ * log. Allocates memory only for a new peer, an address, the request of a chosen candidate, or an invalid message.
  */
 public final class PeerDispatcher implements FrameHandler {
 
@@ -68,7 +68,7 @@ public final class PeerDispatcher implements FrameHandler {
 
     private @Nullable ExceptionCountHandler exceptionCounts;
     private @Nullable SplitHandler splits;
-    private boolean letsLearnersRejoin;
+    private @Nullable VoteRequests votes;
 
     /**
      * Creates the dispatcher of a group.
@@ -144,9 +144,9 @@ public final class PeerDispatcher implements FrameHandler {
         splits = handler;
     }
 
-    /** Turns on {@link Raft#onRejoinRequest}. */
-    public void letLearnersRejoin() {
-        letsLearnersRejoin = true;
+    /** Sets the receiver for the requests of a chosen candidate, instead of the core. Called before the first message. */
+    public void passVoteRequests(final VoteRequests handler) {
+        votes = handler;
     }
 
     @Override
@@ -341,8 +341,12 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
-        raft.onVoteRequest(from, term, flags.preVote(), flags.leadershipTransfer(), priority, lastIndex, lastTerm);
-        raft.onCommitTold(commitIndex, commitTerm);
+        if (votes != null && flags.preVote() && votes.isChosen(from)) {
+            votes.onRequestOfChosen(new VoteRequests.PreVote(from, term, priority, lastIndex, lastTerm, commitIndex, commitTerm));
+        } else {
+            raft.onVoteRequest(from, term, flags.preVote(), flags.leadershipTransfer(), priority, lastIndex, lastTerm);
+            raft.onCommitTold(commitIndex, commitTerm);
+        }
         return null;
     }
 
@@ -378,10 +382,10 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, readId, 0)) {
             return "number out of range";
         }
-        if (letsLearnersRejoin && message.flags().unanimous()) {
+        if (message.flags().unanimous()) {
             raft.onRejoinRequest(from, term, readId);
         } else {
-            raft.onReadRequest(from, term, readId, message.flags().unanimous());
+            raft.onReadRequest(from, term, readId, false);
         }
         return null;
     }

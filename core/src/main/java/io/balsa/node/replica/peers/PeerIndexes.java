@@ -4,7 +4,6 @@ import io.balsa.log.state.ReplicaState;
 import io.balsa.node.events.NodeEvents;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -21,7 +20,7 @@ public final class PeerIndexes implements Agent {
     static final class HeldIndex {
         private final int nodeId;
         /** The peer's index. The duty cycle sets it, and the thread that writes the file reads it. */
-        private final AtomicLong heldIndex;
+        private volatile long heldIndex;
 
         private long writtenIndex;
         /** Whether this node has synced an index of this peer to its own disk since it started. */
@@ -29,7 +28,7 @@ public final class PeerIndexes implements Agent {
 
         private HeldIndex(final int nodeId, final long storedIndex) {
             this.nodeId = nodeId;
-            heldIndex = new AtomicLong(storedIndex);
+            heldIndex = storedIndex;
             writtenIndex = storedIndex;
         }
 
@@ -38,12 +37,7 @@ public final class PeerIndexes implements Agent {
         }
 
         long get() {
-            return heldIndex.getPlain();
-        }
-
-        /** Raises the index. The new value is written to the file later. */
-        void set(final long index) {
-            heldIndex.setRelease(index);
+            return heldIndex;
         }
     }
 
@@ -53,6 +47,7 @@ public final class PeerIndexes implements Agent {
     private volatile HeldIndex[] known;
 
     private boolean hasFailed;
+    private boolean storesAtOnce;
 
     public PeerIndexes(final int nodeId, final ReplicaState state) {
         this.nodeId = nodeId;
@@ -66,6 +61,18 @@ public final class PeerIndexes implements Agent {
     /** Returns the indexes of all known nodes. The caller must not change the array. */
     HeldIndex[] all() {
         return known;
+    }
+
+    /** Stores each index in the duty cycle, instead of in {@link #doWork}. A shared log takes such writes without waiting for the disk. */
+    public void storeAtOnce() {
+        storesAtOnce = true;
+    }
+
+    void raise(final HeldIndex peer, final long index) {
+        peer.heldIndex = index;
+        if (storesAtOnce) {
+            doWork();
+        }
     }
 
     /** Adds a node that is not known yet. */
@@ -86,7 +93,7 @@ public final class PeerIndexes implements Agent {
     @Override
     public int doWork() {
         for (final HeldIndex peer : known) {
-            final long index = peer.heldIndex.getAcquire();
+            final long index = peer.heldIndex;
             if (index > peer.writtenIndex) {
                 peer.writtenIndex = index;
                 write(peer, index);

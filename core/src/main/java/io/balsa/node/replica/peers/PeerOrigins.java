@@ -23,6 +23,8 @@ public final class PeerOrigins implements OriginHandler {
     private final int nodeId;
     private final Origins origins;
     private final LogOrigin own;
+    private final Runnable onChange;
+    private @Nullable OriginTransport guarded;
     /** All peers that have been connected since this node started. */
     private final List<Peer> peers = new ArrayList<>(2);
 
@@ -40,8 +42,13 @@ public final class PeerOrigins implements OriginHandler {
         }
     }
 
-    /** Connects the origin of a log to the core. */
-    public PeerOrigins(final int nodeId, final Origins origins, final LogOrigin own) {
+    /**
+     * Connects the origin of a log to the core.
+     *
+     * @param onChange called when {@link #tellAll} has work
+     */
+    public PeerOrigins(final int nodeId, final Origins origins, final LogOrigin own, final Runnable onChange) {
+        this.onChange = onChange;
         this.nodeId = nodeId;
         this.origins = origins;
         this.own = own;
@@ -57,7 +64,15 @@ public final class PeerOrigins implements OriginHandler {
 
     /** Returns a transport that sends this node's origin before any other message, and sends nothing else to a foreign peer. */
     public Transport guard(final Transport transport, final int groupId, final PeerCodecs codecs) {
-        return new OriginTransport(transport, groupId, own, origins, peers, codecs);
+        guarded = new OriginTransport(transport, groupId, own, origins, peers, codecs);
+        return guarded;
+    }
+
+    /** Sends the origin to the connected peers that have not got it. */
+    public void tellAll() {
+        if (guarded != null) {
+            guarded.tellAll();
+        }
     }
 
     /** Returns the origin of a member's log, or {@link Origin#NONE} if that origin is not committed. */
@@ -69,6 +84,7 @@ public final class PeerOrigins implements OriginHandler {
     private void onOwnChanged() {
         origins.onOwn(reportOf(own));
         peers.forEach(peer -> peer.isTold = false);
+        onChange.run();
     }
 
     static @Nullable Peer find(final List<Peer> peers, final int peerId) {

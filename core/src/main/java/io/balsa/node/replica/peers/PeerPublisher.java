@@ -88,16 +88,6 @@ public class PeerPublisher {
     }
 
     /**
-     * Returns the maximum length of a message, in bytes, for a publisher with these limits.
-     *
-     * @param maxAppendBytes as given to the constructor
-     * @param maxPayloadLength the log's {@link LogStore#maxPayloadLength()}
-     */
-    public static int maxMessageLength(final int maxAppendBytes, final int maxPayloadLength) {
-        return PeerMessage.maxAppendLength(maxAppendBytes, maxPayloadLength);
-    }
-
-    /**
      * Selects the peers that get entries without payloads. The predicate may return true only if the peer has reported on its current
      * connection that it is a witness.
      */

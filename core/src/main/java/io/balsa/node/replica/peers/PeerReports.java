@@ -6,6 +6,9 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.turn.Part;
+import io.balsa.node.replica.turn.Schedule;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.statemachine.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +28,15 @@ import org.jspecify.annotations.Nullable;
  *   <li>the {@linkplain StateGuard#ownKey key} of the sender, if its state machine has one
  * </ul>
  *
- * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
+ * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. While the
+ * replica gets no ticks, its host asks for the report. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
  * <p>A node also reports while it cannot serve, see {@link io.balsa.node.replica.leadership.Fitness}.
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class PeerReports implements IndexReportHandler {
+public final class PeerReports implements IndexReportHandler, Part {
     /** Value of {@code toldIndex} while a connected peer has not been sent a report. */
     private static final long UNTOLD = -1;
     /** Command version of a connected peer that has not reported one yet. */
@@ -65,6 +69,8 @@ public final class PeerReports implements IndexReportHandler {
     private final Origins origins;
     private final PeerIndexes indexes;
     private final Zones zones;
+    private final Schedule schedule;
+    private final Peers links;
     private final int ownCommandVersion;
     private final int ticksBetween;
     /**
@@ -79,11 +85,7 @@ public final class PeerReports implements IndexReportHandler {
     private @Nullable PeerPublisher peers;
     private @Nullable StateGuard guard;
     private long ownIndex;
-    private long ticks;
     private long dueTick;
-    private boolean storesAtOnce;
-    /** The index that was committed and durable at the last tick. */
-    private long seenIndex;
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
@@ -91,7 +93,11 @@ public final class PeerReports implements IndexReportHandler {
             final Raft raft,
             final PeerIndexes indexes,
             final Zones zones,
-            final int commandVersion) {
+            final int commandVersion,
+            final Schedule schedule,
+            final Peers links) {
+        this.schedule = schedule;
+        this.links = links;
         nodeId = config.nodeId();
         this.raft = raft;
         origins = raft.origins();
@@ -99,7 +105,7 @@ public final class PeerReports implements IndexReportHandler {
         this.zones = zones;
         ownCommandVersion = commandVersion;
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
-        dueTick = ticksBetween;
+        dueTick = schedule.elapsedTicks() + ticksBetween;
         promises = config.syncPolicy() != SyncPolicy.NEVER;
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
             known.add(new Peer(held, false));
@@ -117,64 +123,62 @@ public final class PeerReports implements IndexReportHandler {
         guard = owner;
     }
 
-    /** Stores each reported index in the duty cycle. A shared log takes such writes without waiting for the disk. */
-    public void storeAtOnce() {
-        storesAtOnce = true;
-    }
-
-    public void tick() {
-        tick(1, 0, true);
-    }
-
-    /**
-     * Like {@link #tick}, on a host with many groups. The zone is not repeated, because it would wake the peers.
-     *
-     * @param leastTicks ticks until the next report, if that is more than an election timeout
-     */
-    public void tickOnLinks(final long elapsedTicks, final int leastTicks) {
-        tick(elapsedTicks, leastTicks, false);
-    }
-
-    private void tick(final long elapsedTicks, final int leastTicks, final boolean repeatsZone) {
-        seenIndex = raft.status().reportableIndex();
-        ownIndex = promises ? Math.max(ownIndex, seenIndex) : 0;
-        ticks += elapsedTicks;
-        final boolean isDue = ticks >= dueTick;
-        if (isDue) {
-            // The first index matters most: it shows a replica with an emptied disk that it had data.
-            dueTick = ticks + Math.max(ticksBetween, ownIndex == 0 ? 0 : leastTicks);
+    @Override
+    public void tick(final long nowNs) {
+        if (schedule.elapsedTicks() < dueTick) {
+            return;
         }
-        for (final PeerIndexes.HeldIndex held : indexes.all()) {
-            final Peer peer = find(held.nodeId());
-            if (peer == null || !peer.hasConnected) {
-                continue;
-            }
-            remember(peer);
-            if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
-                tell(peer);
-            } else if (isDue && repeatsZone) {
-                // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows
-                // the zone.
-                tellZone(peer);
-            }
+        // The first index matters most: it shows a replica with an emptied disk that it had data.
+        dueTick = schedule.elapsedTicks() + Math.max(ticksBetween, ownIndex == 0 ? 0 : links.reportTicks());
+        tryReport();
+        // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows the zone.
+        for (int i = 0; i < known.size(); i++) {
+            tellZone(known.get(i));
         }
     }
 
-    /** Returns the ticks from the last tick until a report is due, {@link Long#MAX_VALUE} if none is open. */
-    public long quietTicks() {
-        long quiet = raft.commitIndex() > seenIndex ? untilDueTicks() : Long.MAX_VALUE;
+    /** Repeats a first report that a full queue has refused. A changed origin may also let this node store a peer's index. */
+    @Override
+    public int beforeDrain(final long nowNs) {
         for (int i = 0; i < known.size(); i++) {
             final Peer peer = known.get(i);
-            if (peer.toldIndex < ownIndex && peers != null && peers.versionWith(peer.nodeId) != ProtocolVersions.NONE) {
-                quiet = Math.min(quiet, peer.toldIndex == UNTOLD ? 0 : untilDueTicks());
+            if (peer.hasConnected) {
+                remember(peer);
+                if (peer.toldIndex == UNTOLD) {
+                    tell(peer);
+                }
             }
         }
-        return quiet;
+        return 0;
     }
 
-    /** Returns the ticks from the last tick until newly committed entries are reported. */
-    public long untilDueTicks() {
-        return dueTick - ticks;
+    /** Returns the ticks until a peer no longer counts as lagging. */
+    @Override
+    public long quietTicks(final long nowNs) {
+        long quietTicks = IDLE;
+        for (int i = 0; i < known.size(); i++) {
+            final long leftTicks = known.get(i).laggingUntilTick - schedule.elapsedTicks();
+            quietTicks = leftTicks > 0 ? Math.min(quietTicks, leftTicks) : quietTicks;
+        }
+        return quietTicks;
+    }
+
+    /** Reports to the connected peers if more of the log is committed and durable. Returns whether they now know the commit index. */
+    public boolean tryReport() {
+        final long index = promises ? raft.status().reportableIndex() : 0;
+        boolean isDone = !promises || index >= raft.commitIndex();
+        for (int i = 0; i < known.size(); i++) {
+            final Peer peer = known.get(i);
+            if (peer.hasConnected && peer.toldIndex < index && isConnected(peer)) {
+                tell(peer);
+                isDone &= peer.toldIndex >= index;
+            }
+        }
+        return isDone;
+    }
+
+    private boolean isConnected(final Peer peer) {
+        return peers != null && peers.versionWith(peer.nodeId) != ProtocolVersions.NONE;
     }
 
     private @Nullable Peer find(final int peerId) {
@@ -198,6 +202,7 @@ public final class PeerReports implements IndexReportHandler {
     }
 
     private void tell(final Peer peer) {
+        ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
         if (peers != null
                 && tellZone(peer)
                 && peers.sendIndexReport(
@@ -214,6 +219,10 @@ public final class PeerReports implements IndexReportHandler {
         return zones.own() == 0 || (peers != null && peers.sendZone(peer.nodeId, zones.own()));
     }
 
+    int ownCommandVersion() {
+        return ownCommandVersion;
+    }
+
     /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
     int commandVersionOf(final int peerId) {
         final Peer peer = find(peerId);
@@ -221,7 +230,7 @@ public final class PeerReports implements IndexReportHandler {
     }
 
     /** Returns whether a peer has reported its newest command version on the current connection. */
-    boolean hasHeardFrom(final int peerId) {
+    public boolean hasHeardFrom(final int peerId) {
         return commandVersionOf(peerId) != UNHEARD;
     }
 
@@ -233,7 +242,7 @@ public final class PeerReports implements IndexReportHandler {
 
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
-        return commandVersionOf(peerId) == WITNESS;
+        return commandVersionOf(peerId) == PartSettings.WITNESS_VERSION;
     }
 
     /** Tells the connected peers that this node cannot serve. */
@@ -248,14 +257,14 @@ public final class PeerReports implements IndexReportHandler {
     /** Returns whether a peer has reported within the longest election timeout that it cannot serve. */
     public boolean isLagging(final int peerId) {
         final Peer peer = find(peerId);
-        return peer != null && ticks < peer.laggingUntilTick;
+        return peer != null && schedule.elapsedTicks() < peer.laggingUntilTick;
     }
 
     @Override
     public void onLagging(final int from) {
         final Peer peer = find(from);
         if (peer != null) {
-            peer.laggingUntilTick = ticks + 2L * ticksBetween;
+            peer.laggingUntilTick = schedule.elapsedTicks() + 2L * ticksBetween;
         }
     }
 
@@ -299,10 +308,7 @@ public final class PeerReports implements IndexReportHandler {
         // Compare with the origin at the time of the report. The origin of a disconnected peer is unknown, and an
         // unknown origin would match every origin.
         if (peer.heardOrigin == origins.of(nodeId).number() && peer.heardIndex > peer.held.get()) {
-            peer.held.set(peer.heardIndex);
-            if (storesAtOnce) {
-                indexes.doWork();
-            }
+            indexes.raise(peer.held, peer.heardIndex);
         }
     }
 }

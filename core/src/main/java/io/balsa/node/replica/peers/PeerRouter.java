@@ -1,18 +1,13 @@
 package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
-import io.balsa.codec.sbe.peer.AppendReplyDecoder;
-import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.codec.sbe.peer.DissolvedDecoder;
-import io.balsa.codec.sbe.peer.HeartbeatDecoder;
-import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.HostBeatEncoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
-import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
@@ -32,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjIntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +53,6 @@ public final class PeerRouter implements FrameHandler, Transport {
      */
     static final int ELECTIONS_PER_TICK = 64;
 
-    /** Groups of a loop that repeat their reports per tick, on average. Each report is a write at its receiver. */
-    private static final int REPORTS_PER_TICK = 10;
-
     private static final int MAX_LOOPS = 1024;
 
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
@@ -70,6 +63,8 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
     private final GroupNotices notices;
+    private final Bulletins bulletins;
+    private final ObjIntConsumer<Throwable> onFailure;
     private final int loop;
     private final AnnouncementHandler addresses;
     private final NetworkCounters counters;
@@ -83,6 +78,9 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** The replicas up to this token were recovered at the start of the host. */
     private long lastRecoveredToken;
 
+    private int recoveredCount;
+    private long recoveredAtTick;
+
     private long tickCount;
     private long tickAtNs;
     private long sinceBeatNs;
@@ -92,12 +90,15 @@ public final class PeerRouter implements FrameHandler, Transport {
      * Creates the router of a loop. Pass it to the transport as its handler, and then call {@link #connect}.
      *
      * @param loop number of the loop in its host, from 0
+     * @param onFailure stops the replica of a group, because it has failed to handle an input
      */
     public PeerRouter(
             final NodeConfig config,
             final int loop,
             final AnnouncementHandler addresses,
-            final NetworkCounters counters) {
+            final NetworkCounters counters,
+            final ObjIntConsumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.loop = loop;
         lastToken = (long) loop << 48;
         this.addresses = addresses;
@@ -107,6 +108,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         silenceNs = electionTicks * tickNs;
         notices = new GroupNotices(this, codecs.sender, silenceNs);
+        bulletins = new Bulletins(replicas::get, electionTicks);
     }
 
     /** Returns the ticks between two beats. The sleep of an idle loop may delay a beat by another quarter of an election timeout. */
@@ -118,9 +120,24 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** Sets the transport, and makes it batch its writes. From now on, the loop uses this router as its transport. */
     public void connect(final Transport connections, final long nowNs) {
         transport = connections;
-        lastRecoveredToken = lastToken;
         tickAtNs = nowNs;
+        watchedAtNs.setRelease(nowNs);
         connections.batchWrites();
+    }
+
+    /** Announces the replicas that the host has found on its disk. They follow one by one, until {@link #onRecovered}. */
+    public void onRecovering(final int count) {
+        recoveredCount = count;
+        lastRecoveredToken = Long.MAX_VALUE;
+    }
+
+    public void onRecovered() {
+        lastRecoveredToken = lastToken;
+        recoveredAtTick = tickCount;
+    }
+
+    Bulletins bulletins() {
+        return bulletins;
     }
 
     public GroupNotices notices() {
@@ -132,26 +149,28 @@ public final class PeerRouter implements FrameHandler, Transport {
         hosts.forEach(host -> host.untoldGroups.addInt(groupId));
     }
 
-    public PeerCodecs codecs() {
+    PeerCodecs codecs() {
         return codecs;
     }
 
     /** Returns the last time at which this loop has checked the beats of the other hosts. Any thread may read the value. */
-    public AtomicLong watchedAtNs() {
+    AtomicLong watchedAtNs() {
         return watchedAtNs;
     }
 
     /** Returns the fewest ticks between two {@linkplain PeerReports reports} of one group. */
-    public int reportTicks() {
-        return replicas.size() / REPORTS_PER_TICK;
+    int reportTicks() {
+        return replicas.size() / Bulletins.REPORTS_PER_TICK;
     }
 
-    /** Adds a replica. Its handler gets no call before this method returns. Closing the result removes the replica. */
-    public ReplicaLinks add(final int groupId, final FrameHandler handler, final ReplicaLinks.Owner owner) {
-        final ReplicaLinks replica = new ReplicaLinks(this, groupId, ++lastToken, handler, owner);
-        replicas.put(groupId, replica);
-        hosts.forEach(host -> host.untoldGroups.addInt(groupId));
-        return replica;
+    /** Returns the links for a new replica. They begin when it {@linkplain Peers#listen listens}. */
+    public ReplicaLinks newLinks(final int groupId) {
+        return new ReplicaLinks(this, groupId, ++lastToken);
+    }
+
+    void add(final ReplicaLinks replica) {
+        replicas.put(replica.groupId, replica);
+        hosts.forEach(host -> host.untoldGroups.addInt(replica.groupId));
     }
 
     void remove(final ReplicaLinks replica) {
@@ -169,7 +188,8 @@ public final class PeerRouter implements FrameHandler, Transport {
     public void onPeerConnected(final int peerId) {
         onPeerDisconnected(peerId);
         final PeerHost host = new PeerHost(peerId);
-        host.awaitedTicks = tickCount <= electionTicks && replicas.size() > LINKS_PER_TICK ? electionTicks : 0;
+        final boolean isStarting = isRecovering() || tickCount - recoveredAtTick <= electionTicks;
+        host.awaitedTicks = isStarting && recoveredCount > LINKS_PER_TICK ? electionTicks : 0;
         hosts.add(host);
         hostById.put(peerId, host);
         replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
@@ -186,7 +206,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             try {
                 replica.end(peerId);
             } catch (final Throwable e) {
-                replica.owner.fail(e);
+                onFailure.accept(e, replica.groupId);
             }
         }
     }
@@ -199,8 +219,12 @@ public final class PeerRouter implements FrameHandler, Transport {
     @Override
     public void onPartReceived(final int from, final int templateId, final int groupId) {
         final ReplicaLinks replica = replicas.get(groupId);
-        if (replica != null && tryHear(replica, from, templateId)) {
-            replica.handler.onPartReceived(from, templateId);
+        try {
+            if (replica != null && tryHear(replica, from, templateId)) {
+                replica.listener().onPartReceived(from, templateId);
+            }
+        } catch (final Throwable e) {
+            onFailure.accept(e, groupId);
         }
     }
 
@@ -220,10 +244,10 @@ public final class PeerRouter implements FrameHandler, Transport {
                 return true;
             }
             return isLinked
-                    ? replica.handler.onFrame(from, buffer, offset, length)
+                    ? replica.listener().onFrame(from, buffer, offset, length)
                     : onUnlinked(replica, from, buffer, offset, length);
         } catch (final Throwable e) {
-            replica.owner.fail(e);
+            onFailure.accept(e, replica.groupId);
             return true;
         }
     }
@@ -243,6 +267,10 @@ public final class PeerRouter implements FrameHandler, Transport {
         return false;
     }
 
+    private boolean isRecovering() {
+        return lastRecoveredToken == Long.MAX_VALUE;
+    }
+
     private void noteLinking(final PeerHost host, final @Nullable ReplicaLinks replica) {
         if (replica != null && replica.token <= lastRecoveredToken) {
             host.prolongWait(electionTicks);
@@ -257,29 +285,11 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (link.pulse != null) {
             link.pulse.onHeard();
         }
-        if (isRoutine(link, templateId)) {
-            replica.owner.markRoutine();
-        } else {
-            if (templateId == IndexReportDecoder.TEMPLATE_ID) {
-                link.hasHeardReport = true;
-                noteLinking(link.host, replica);
-            }
-            replica.owner.markReady();
+        if (templateId == IndexReportDecoder.TEMPLATE_ID && !link.hasHeardReport) {
+            link.hasHeardReport = true;
+            noteLinking(link.host, replica);
         }
         return true;
-    }
-
-    private static boolean isRoutine(final ReplicaLinks.Link link, final int templateId) {
-        return switch (templateId) {
-            case AppendRequestDecoder.TEMPLATE_ID,
-                    AppendReplyDecoder.TEMPLATE_ID,
-                    HeartbeatDecoder.TEMPLATE_ID,
-                    HeartbeatReplyDecoder.TEMPLATE_ID,
-                    RestDecoder.TEMPLATE_ID -> true;
-            // The first report also brings the peer's command version.
-            case IndexReportDecoder.TEMPLATE_ID -> link.hasHeardReport;
-            default -> false;
-        };
     }
 
     /** Handles a message that does not pass through an open link. */
@@ -355,7 +365,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             return replica == null;
         }
         replica.onLink(host, null, 0, replica.token);
-        return replica.handler.onFrame(host.id, buffer, offset, length);
+        return replica.listener().onFrame(host.id, buffer, offset, length);
     }
 
     // ---- From the loop
@@ -382,19 +392,20 @@ public final class PeerRouter implements FrameHandler, Transport {
         while (electionsLeft > 0 && !candidates.isEmpty()) {
             final ReplicaLinks replica = candidates.remove();
             replica.awaitsElection = false;
-            if (replica.owner.isCandidate()) {
+            if (replica.listener().isCandidate()) {
                 electionsLeft--;
                 replica.mayCampaign = true;
-                replica.owner.markReady();
+                replica.listener().onTurn();
             }
         }
         notices.tick(elapsedNs, hosts);
+        bulletins.tick((int) (elapsedNs / tickNs));
         sinceBeatNs += elapsedNs;
         final boolean isBeatDue = sinceBeatNs >= beatNs;
         sinceBeatNs %= beatNs;
         for (int i = hosts.size() - 1; i >= 0; i--) {
             final PeerHost host = hosts.get(i);
-            host.awaitedTicks = Math.max(0, host.awaitedTicks - 1);
+            host.awaitedTicks = Math.max(0, host.awaitedTicks - (isRecovering() ? 0 : 1));
             if (isBeatDue) {
                 codecs.hostBeatOut
                         .wrap(
@@ -420,7 +431,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private void wakeLinked(final PeerHost host) {
         for (final ReplicaLinks replica : replicas.values()) {
             if (replica.find(host.id) != null) {
-                replica.owner.markReady();
+                replica.listener().onNews();
             }
         }
     }
@@ -466,7 +477,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             replica.awaitsElection = true;
             // If all hosts served their groups in the same order, they would split the votes of each group.
             // A group goes first only once per term, or groups without a majority would keep all others waiting.
-            if (replica.wentFirstInTerm != voteRequest.term() && replica.owner.isFirstCandidate()) {
+            if (replica.wentFirstInTerm != voteRequest.term() && replica.listener().isChosen()) {
                 replica.wentFirstInTerm = voteRequest.term();
                 candidates.addFirst(replica);
             } else {
@@ -488,7 +499,7 @@ public final class PeerRouter implements FrameHandler, Transport {
             if (replica != null && link != null) {
                 link.isWaiting = false;
                 link.hasTurn = true;
-                replica.owner.markReady();
+                replica.listener().onTurn();
             }
         }
         return count;

@@ -5,14 +5,17 @@ import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.network.FrameHandler;
+import io.balsa.consensus.quorum.JointQuorum;
+import io.balsa.consensus.quorum.VoteResult;
+import io.balsa.network.Feature;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
-import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Hashing;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the loop. Allocates memory only for a new link.
  */
-public final class ReplicaLinks implements Transport {
+public final class ReplicaLinks implements Peers {
     /** The state of one link. */
     static final class Link {
         final PeerHost host;
@@ -61,31 +64,12 @@ public final class ReplicaLinks implements Transport {
         }
     }
 
-    /** What the links need from the loop that runs their replica. */
-    public interface Owner {
-        /** Gives the replica a turn. */
-        void markReady();
-
-        /** Gives the replica a turn for a message that only its core and its log need to see. */
-        void markRoutine();
-
-        /** Returns whether the replica still wants to begin an election. */
-        boolean isCandidate();
-
-        /** See {@link ReplicaLinks#isFirstCandidate}. */
-        boolean isFirstCandidate();
-
-        /** Stops the replica, because it has failed to handle an input. */
-        void fail(Throwable error);
-    }
-
     final int groupId;
     final long token;
-    final Owner owner;
-    final FrameHandler handler;
 
     private final PeerRouter router;
-    private final List<Link> links = new ArrayList<>(2);
+    private Link[] links = {};
+    private @Nullable Listener listener;
 
     private boolean hasRefused;
 
@@ -97,39 +81,53 @@ public final class ReplicaLinks implements Transport {
 
     long wentFirstInTerm;
 
+    // Whether the replica waits in a queue of the Bulletins.
+    boolean owesCommit;
+    boolean owesReport;
+
+    boolean hasReportedIndex;
+
     /** When the replica next invites its members, 0 for never; see {@link GroupNotices}. */
     long invitesAtNs;
 
     private @Nullable IntFunction<@Nullable Invitation> invitations;
 
-    ReplicaLinks(
-            final PeerRouter router,
-            final int groupId,
-            final long token,
-            final FrameHandler handler,
-            final Owner owner) {
+    ReplicaLinks(final PeerRouter router, final int groupId, final long token) {
         this.router = router;
         this.groupId = groupId;
         this.token = token;
-        this.handler = handler;
-        this.owner = owner;
+    }
+
+    @Override
+    public void listen(final Listener replica) {
+        listener = replica;
+        router.add(this);
+    }
+
+    Listener listener() {
+        return Objects.requireNonNull(listener);
+    }
+
+    @Override
+    public PeerCodecs codecs() {
+        return router.codecs();
     }
 
     @Nullable
     Link find(final int peerId) {
-        for (int i = 0; i < links.size(); i++) {
-            if (links.get(i).host.id == peerId) {
-                return links.get(i);
+        for (int i = 0; i < links.length; i++) {
+            if (links[i].host.id == peerId) {
+                return links[i];
             }
         }
         return null;
     }
 
-    /** Returns one bit for the slot of each member that is linked, and whose loop is heard. */
+    @Override
     public long presentMask(final Membership members) {
         long mask = 0;
-        for (int i = 0; i < links.size(); i++) {
-            final Link link = links.get(i);
+        for (int i = 0; i < links.length; i++) {
+            final Link link = links[i];
             final int slot = members.slotOf(link.host.id);
             mask |= slot >= 0 && link.isOpen && (link.pulse == null || !link.pulse.isSilent()) ? 1L << slot : 0;
         }
@@ -138,7 +136,7 @@ public final class ReplicaLinks implements Transport {
 
     /** Returns the peers whose links are open. */
     public int[] peerIds() {
-        return links.stream()
+        return Stream.of(links)
                 .filter(link -> link.isOpen)
                 .mapToInt(link -> link.host.id)
                 .toArray();
@@ -161,37 +159,75 @@ public final class ReplicaLinks implements Transport {
         }
     }
 
-    /** Returns false if a peer is a {@code RaftNode}, which needs the heartbeats of the group. */
-    public boolean areAllHosts() {
-        for (int i = 0; i < links.size(); i++) {
-            if (links.get(i).pulse == null) {
+    /** A peer that is a {@code RaftNode} sends no beats. */
+    @Override
+    public boolean areWatched() {
+        for (int i = 0; i < links.length; i++) {
+            if (links[i].pulse == null) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns whether a full queue has refused a message since the last call. */
-    public boolean takeRefusal() {
-        final boolean result = hasRefused;
-        hasRefused = false;
-        return result;
+    @Override
+    public AtomicLong watchedAtNs() {
+        return router.watchedAtNs();
     }
 
-    /** Returns whether an election must wait for a link, or for its turn. */
+    @Override
+    public boolean restsLastingly(final int peerId) {
+        final Link link = find(peerId);
+        return link != null && link.pulse != null && Feature.LASTING_RESTS.isIn(router.version(peerId));
+    }
+
+    /** An election waits for a link, or for its turn. */
+    @Override
     public boolean holdsElectionBack() {
-        return links.isEmpty() || awaitsElection;
+        return links.length == 0 || awaitsElection;
     }
 
-    /** Returns true on one of the present members. The choice depends on the group, so each host gets its share. */
-    public boolean isFirstCandidate(final Membership members, final int nodeId) {
-        final long present = presentMask(members);
-        final int rank = Long.bitCount(present & ((1L << members.slotOf(nodeId)) - 1));
-        return Math.floorMod(Hashing.hash(groupId), Long.bitCount(present) + 1) == rank;
+    /** The choice depends on the group, so each host gets its share. Without a majority, nobody is chosen. */
+    @Override
+    public int chosenCandidate(final Membership members, final int nodeId) {
+        final int ownSlot = members.slotOf(nodeId);
+        final long present = presentMask(members) | (ownSlot < 0 ? 0 : 1L << ownSlot);
+        if (JointQuorum.vote(members, present, 0) != VoteResult.WON || (present & members.incomingMask()) == 0) {
+            return 0;
+        }
+        long voters = present & members.incomingMask();
+        for (int rank = Math.floorMod(Hashing.hash(groupId), Long.bitCount(voters)); rank > 0; rank--) {
+            voters &= voters - 1;
+        }
+        return members.memberAt(Long.numberOfTrailingZeros(voters));
     }
 
-    public PeerRouter router() {
-        return router;
+    @Override
+    public int reportTicks() {
+        return router.reportTicks();
+    }
+
+    @Override
+    public void onCommit() {
+        if (!owesReport) {
+            router.bulletins().addReport(this);
+        }
+    }
+
+    @Override
+    public void onCommitOwed() {
+        if (!owesCommit) {
+            router.bulletins().addCommit(this);
+        }
+    }
+
+    /** The turn for an election ends too. The next tick is needed if a full queue has refused a message. */
+    @Override
+    public boolean endTurn(final Membership members) {
+        final boolean needsTick = hasRefused;
+        hasRefused = false;
+        mayCampaign = false;
+        return needsTick;
     }
 
     /** Handles the {@code Link} message of a running replica. */
@@ -200,7 +236,8 @@ public final class ReplicaLinks implements Transport {
         if (link == null || link.peerToken != peerToken) {
             end(host.id);
             link = new Link(host, peerToken, pulse);
-            links.add(link);
+            links = Arrays.copyOf(links, links.length + 1);
+            links[links.length - 1] = link;
             link.isTold = pulse == null;
             if (!router.tryTell(host, groupId)) {
                 host.untoldGroups.addInt(groupId);
@@ -208,17 +245,18 @@ public final class ReplicaLinks implements Transport {
         }
         if (!link.isOpen && seenToken == token) {
             link.isOpen = true;
-            owner.markReady();
-            handler.onPeerConnected(host.id);
+            listener().onPeerConnected(host.id);
         }
     }
 
     /** Ends the link to a peer, if there is one. */
     void end(final int peerId) {
         final Link link = find(peerId);
-        if (link != null && links.remove(link) && link.isOpen) {
-            owner.markReady();
-            handler.onPeerDisconnected(peerId);
+        if (link != null) {
+            links = Stream.of(links).filter(other -> other != link).toArray(Link[]::new);
+            if (link.isOpen) {
+                listener().onPeerDisconnected(peerId);
+            }
         }
     }
 
@@ -270,18 +308,21 @@ public final class ReplicaLinks implements Transport {
         return link != null && link.isOpen ? router.version(peerId) : ProtocolVersions.NONE;
     }
 
-    /** Ends a drain, and with it the turn for an election. */
     @Override
     public int doWork(final long nowNs) {
-        mayCampaign = false;
         return 0;
     }
 
     /** Ends all links, and tells the peers. */
     @Override
-    public void close() {
-        links.clear();
+    public void leave() {
+        links = new Link[0];
         invitations = null;
         router.remove(this);
+    }
+
+    @Override
+    public void close() {
+        leave();
     }
 }

@@ -42,15 +42,6 @@ public final class SnapshotPublisher {
     }
 
     /**
-     * Returns the length in bytes of the longest message that contains a snapshot part.
-     *
-     * @param maxPartLength length of the longest part
-     */
-    public static int maxMessageLength(final int maxPartLength) {
-        return Math.addExact(PeerMessage.BLOCK_OFFSET + SnapshotPartEncoder.BLOCK_LENGTH, maxPartLength);
-    }
-
-    /**
      * Returns whether the peer is connected. If it is, a rejected message may be accepted later. If it is not, the
      * transfer has failed.
      */

@@ -34,6 +34,7 @@ public final class SpareFollowers {
     /** The spare followers of the latest hold, one bit per slot. */
     private long spareMask;
 
+    private boolean isAllowed;
     private boolean isHolding;
     private long holdEndNs;
     private long lateAfterNs;
@@ -53,7 +54,8 @@ public final class SpareFollowers {
     }
 
     /** Ends a hold that is over. The entries that were held back then share a message with those of this cycle. */
-    public void beforeDrain(final long cycleNs) {
+    public void beforeDrain(final long cycleNs, final boolean mayHoldNow) {
+        isAllowed = mayHoldNow;
         nowNs = cycleNs;
         if (raft.term() != term || !raft.membership().equals(membership)) {
             term = raft.term();
@@ -114,6 +116,7 @@ public final class SpareFollowers {
      */
     private boolean mayHold() {
         return holdNs > 0
+ && isAllowed
                 && raft.role() == Role.LEADER
                 && nowNs - readsEndNs >= 0
                 && !raft.config().eagerCommit()

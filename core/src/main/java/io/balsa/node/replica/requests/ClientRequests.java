@@ -23,7 +23,8 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.peers.Features;
-import io.balsa.node.snapshot.SnapshotRequests;
+import io.balsa.node.replica.turn.Agenda;
+import io.balsa.node.replica.turn.Topic;
 import io.balsa.statemachine.StateGuard.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,8 @@ public final class ClientRequests implements IngressHandler {
     private final LogStore log;
     private final Features features;
     private final ReadQueue reads;
-    private final SnapshotRequests snapshots;
+    private final WaitingReads waitingReads;
+    private final Agenda agenda;
     private final StateProof proof;
     private final ChangeRequests changes;
     private final EgressRing egress;
@@ -85,7 +87,6 @@ public final class ClientRequests implements IngressHandler {
     private volatile boolean isLastRejected;
 
     private boolean othersFull;
-    private int appendedCount;
 
     public ClientRequests(
             final NodeConfig config,
@@ -103,7 +104,8 @@ public final class ClientRequests implements IngressHandler {
         this.log = log;
         this.features = features;
         this.reads = reads.queries();
-        snapshots = reads.snapshots();
+        waitingReads = reads;
+        agenda = reads.agenda();
         proof = reads.proof();
         this.changes = changes;
         this.egress = egress;
@@ -114,7 +116,6 @@ public final class ClientRequests implements IngressHandler {
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
     public int startCycle() {
-        appendedCount = 0;
         if (apply.isLent()) {
             return 0;
         }
@@ -128,11 +129,6 @@ public final class ClientRequests implements IngressHandler {
             hasRoom(clock.entryBytes());
         }
         return count;
-    }
-
-    /** Returns how many requests have become entries in this duty cycle. */
-    public int appendedCount() {
-        return appendedCount;
     }
 
     /** Rejects all further requests, because the node will be closed. */
@@ -210,6 +206,7 @@ public final class ClientRequests implements IngressHandler {
         }
         if (isRejected) {
             stateFull = apply.state().isDiskFull();
+            agenda.mark(Topic.HEALTH);
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
@@ -296,6 +293,7 @@ public final class ClientRequests implements IngressHandler {
         if (!canRead()) {
             return refuseRead(connectionId, correlationId);
         }
+        agenda.mark(Topic.APPLY);
         // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
         // The unused id does no harm.
         return apply.takesQueries()
@@ -316,6 +314,7 @@ public final class ClientRequests implements IngressHandler {
         if (apply.isLent()) {
             return false;
         }
+        agenda.mark(Topic.APPLY);
         if (proof.covers(maxAgeNs)) {
             return apply.takesQueries() && apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
@@ -333,6 +332,7 @@ public final class ClientRequests implements IngressHandler {
     @Override
     public boolean onReceiveEvents(
             final long connectionId, final long correlationId, final DirectBuffer buffer, final int offset) {
+        agenda.mark(Topic.APPLY);
         return canRead()
                 ? reads.offerEventRequest(raft.requestRead(), connectionId, correlationId, buffer, offset)
                 : refuseRead(connectionId, correlationId);
@@ -347,7 +347,7 @@ public final class ClientRequests implements IngressHandler {
     @Override
     public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
         return canRead()
-                ? snapshots.offer(raft.requestRead(), connectionId, correlationId, credentials)
+                ? waitingReads.snapshots().offer(raft.requestRead(), connectionId, correlationId, credentials)
                 : refuseRead(connectionId, correlationId);
     }
 
@@ -358,7 +358,7 @@ public final class ClientRequests implements IngressHandler {
             final long index,
             final long offset,
             final byte[] credentials) {
-        return snapshots.read(connectionId, correlationId, index, offset, credentials);
+        return waitingReads.snapshots().read(connectionId, correlationId, index, offset, credentials);
     }
 
     @Override
@@ -380,6 +380,7 @@ public final class ClientRequests implements IngressHandler {
         if (raft.isLeader() && apply.isLent()) {
             return false;
         }
+        agenda.mark(Topic.ADMIN);
         changes.add(connectionId, correlationId, operation, targetId, credentials);
         return true;
     }
@@ -412,7 +413,6 @@ public final class ClientRequests implements IngressHandler {
             return false;
         }
         log.append(index, raft.term(), type, buffer, offset, length);
-        appendedCount++;
         return true;
     }
 
@@ -453,6 +453,7 @@ public final class ClientRequests implements IngressHandler {
     private boolean hasRoom(final int frameBytes) {
         final boolean isRefused = !log.canTake(frameBytes);
         if (isRefused) {
+            agenda.mark(Topic.HEALTH);
             missedBytes = Math.max(missedBytes, frameBytes);
         }
         // The disk counts as full until the longest rejected entry fits, even if the current entry fits.

@@ -10,6 +10,7 @@ import io.balsa.log.LogStore;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.turn.Part;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
@@ -27,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class CommandVersions {
+public final class CommandVersions implements Part {
     private static final int PAYLOAD_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + VersionEntryEncoder.BLOCK_LENGTH;
 
     private final int ownVersion;
@@ -66,14 +67,18 @@ public final class CommandVersions {
         this.apply = apply;
     }
 
-    /** Activates a newer version if that is possible now. Called once per tick. */
-    public void tick() {
-        if (raft.isLeader() && isInForceKnown()) {
-            final int version = possibleVersion(!isNew() || clock.nanoTime() - awaitsAllUntilNs < 0);
-            if (version > apply.commandVersion()) {
-                raise(version);
-            }
+    @Override
+    public int beforeDrain(final long nowNs) {
+        return tryRaise() ? 1 : 0;
+    }
+
+    /** Activates a newer version if that is possible now. */
+    private boolean tryRaise() {
+        if (!raft.isLeader() || apply.isLent() || !isInForceKnown()) {
+            return false;
         }
+        final int version = possibleVersion(!isNew() || clock.nanoTime() - awaitsAllUntilNs < 0);
+        return version > apply.commandVersion() && raise(version);
     }
 
     /**
@@ -84,7 +89,7 @@ public final class CommandVersions {
         if (isSettled()) {
             return true;
         }
-        tick();
+        tryRaise();
         return false;
     }
 
@@ -118,7 +123,7 @@ public final class CommandVersions {
         return log.canTake(EntryFrame.alignedLength(PAYLOAD_LENGTH));
     }
 
-    private void raise(final int version) {
+    private boolean raise(final int version) {
         final long index = hasRoom() ? raft.propose(1) : 0;
         if (index > 0) {
             final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
@@ -130,5 +135,6 @@ public final class CommandVersions {
             raisedTerm = raft.term();
             NodeEvents.versionRaised(raft.status().config().nodeId(), version, index);
         }
+        return index > 0;
     }
 }

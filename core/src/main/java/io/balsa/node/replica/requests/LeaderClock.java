@@ -9,11 +9,13 @@ import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
 import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.turn.Part;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the clock of the cluster while this node is the leader. The leader sets the clock by appending a <em>time entry</em> to the log. It
@@ -23,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class LeaderClock {
+public final class LeaderClock implements Part {
     /** The state of the clock in this duty cycle. */
     private enum Time {
         UNSET,
@@ -34,6 +36,9 @@ public final class LeaderClock {
         /** The clock is set for all commands of this duty cycle. */
         SET
     }
+
+    /** Longest sleep before a timer. Timers follow the time of day, which may jump. */
+    private static final long LONGEST_SLEEP_MS = 5_000;
 
     private static final int PAYLOAD_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TimeEntryEncoder.BLOCK_LENGTH;
     private static final int FRAME_BYTES = EntryFrame.alignedLength(PAYLOAD_LENGTH);
@@ -49,9 +54,9 @@ public final class LeaderClock {
     private final int stepMs;
     private final boolean isSteady;
     private final SlewedClock clock = new SlewedClock();
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
-    private final TimeEntryEncoder entry =
-            new TimeEntryEncoder().wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder());
+    private final int tickMs;
+    /** Created for the first time entry. */
+    private @Nullable TimeEntryEncoder entry;
 
     private Time time = Time.UNSET;
     /** Whether a command has arrived in this duty cycle after the clock was set. */
@@ -72,7 +77,9 @@ public final class LeaderClock {
             final Features features,
             final ApplyAgent apply,
             final CommandVersions versions,
-            final StateMachine stateMachine) {
+            final StateMachine stateMachine,
+ final int tickMs) {
+        this.tickMs = tickMs;
         this.machineTimeMs = machineTimeMs;
         this.raft = raft;
         this.log = log;
@@ -120,14 +127,16 @@ public final class LeaderClock {
         return time == Time.SET ? 1 : 0;
     }
 
-    /** Returns the milliseconds until this node must append a time entry for a timer, or {@code Long.MAX_VALUE} if there is no such timer. */
-    public long untilTimerMs() {
-        final long expiryMs = isUsed && raft.isLeader() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
+    /** Returns the ticks until this node must append a time entry for a timer. */
+    @Override
+    public long quietTicks(final long nowNs) {
+        final long expiryMs = isUsed && raft.isLeader() && apply.isAtHand() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
         if (expiryMs == Timers.NOT_SCHEDULED) {
-            return Long.MAX_VALUE;
+            return IDLE;
         }
         final long nowMs = nowMs();
-        return Math.max(expiryMs, nowMs) - nowMs;
+        // The current millisecond may be almost over, so it does not count.
+        return Math.max(0, Math.min(Math.max(expiryMs, nowMs) - nowMs, LONGEST_SLEEP_MS) - 1) / tickMs;
     }
 
     /** Returns whether a timer has expired, but the log has no room for the time entry. */
@@ -199,8 +208,11 @@ public final class LeaderClock {
         writtenMs = timeMs;
         writtenIndex = index;
         writtenTerm = raft.term();
-        entry.timeMs(timeMs);
-        log.append(index, writtenTerm, EntryType.TIME, payload, 0, PAYLOAD_LENGTH);
+        if (entry == null) {
+            entry = new TimeEntryEncoder()
+                    .wrapAndApplyHeader(new UnsafeBuffer(new byte[PAYLOAD_LENGTH]), 0, new MessageHeaderEncoder());
+        }
+        log.append(index, writtenTerm, EntryType.TIME, entry.timeMs(timeMs).buffer(), 0, PAYLOAD_LENGTH);
         return true;
     }
 

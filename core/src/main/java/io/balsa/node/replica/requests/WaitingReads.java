@@ -1,6 +1,8 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ReadQueue;
+import io.balsa.node.replica.turn.Agenda;
+import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.snapshot.SnapshotRequests;
 
 /**
@@ -13,8 +15,10 @@ public final class WaitingReads {
     private final ReadQueue queries;
     private final SnapshotRequests snapshots;
     private final StateProof proof;
+    private final Agenda agenda;
 
-    public WaitingReads(final ReadQueue queries, final SnapshotRequests snapshots, final StateProof proof) {
+    public WaitingReads(final ReadQueue queries, final SnapshotRequests snapshots, final StateProof proof, final Agenda agenda) {
+        this.agenda = agenda;
         this.queries = queries;
         this.snapshots = snapshots;
         this.proof = proof;
@@ -24,8 +28,14 @@ public final class WaitingReads {
         return queries;
     }
 
+    /** Returns the receiver for a request about snapshots, and marks it. */
     SnapshotRequests snapshots() {
+        agenda.mark(Topic.SNAPSHOTS);
         return snapshots;
+    }
+
+    Agenda agenda() {
+        return agenda;
     }
 
     StateProof proof() {
@@ -37,6 +47,7 @@ public final class WaitingReads {
         queries.onReady(readId, index);
         snapshots.onReady(readId, index);
         proof.onReady(readId, index);
+        agenda.mark(Topic.APPLY);
     }
 
     /** Rejects the requests up to a read id; see {@link ReadQueue#onRefused}. */
@@ -44,6 +55,7 @@ public final class WaitingReads {
         queries.onRefused(readId);
         snapshots.onRefused(readId);
         proof.onRefused(readId);
+        agenda.mark(Topic.APPLY);
     }
 
     /** Rejects requests that wait for entries after {@code index}, because these may never arrive; see {@link ReadQueue#refuseBeyond}. */

@@ -13,6 +13,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.testing.Seeds;
@@ -33,7 +34,7 @@ class PeerClusterTest {
         Seeds.forEach(PeerClusterTest.class, 20, seed -> {
             final Random random = new Random(seed);
             final InProcessNetwork network =
-                    new InProcessNetwork(PeerPublisher.maxMessageLength(MAX_APPEND_BYTES, 64 * 1024), 1, 2, 3);
+                    new InProcessNetwork(PeerMessage.maxAppendLength(MAX_APPEND_BYTES, 64 * 1024), 1, 2, 3);
             final List<Node> nodes = new ArrayList<>();
             for (int id = 1; id <= 3; id++) {
                 nodes.add(Node.join(id, network, seed));

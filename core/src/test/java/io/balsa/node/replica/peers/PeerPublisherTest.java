@@ -188,7 +188,7 @@ class PeerPublisherTest {
         assertThat(Taken.entries(publisher.sendAppendRequest(TO, 8, 0, 0, 8, 2, 0, 0)))
                 .isEqualTo(1);
         assertThat(transport.message().capacity())
-                .isLessThanOrEqualTo(PeerPublisher.maxMessageLength(MAX_APPEND_BYTES, MAX_APPEND_BYTES + 1));
+                .isLessThanOrEqualTo(PeerMessage.maxAppendLength(MAX_APPEND_BYTES, MAX_APPEND_BYTES + 1));
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
-import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
@@ -103,7 +102,8 @@ class PeerRouterTest {
         final int electionTicks = (int) NodeSetting.ELECTION_TICKS.defaultValue();
         IntStream.range(0, (electionTicks + 10) * PeerRouter.LINKS_PER_TICK).forEach(one::add);
         two.add(0);
-        one.router.connect(one, 0);
+        one.router.onRecovering(one.groups.size());
+        one.router.onRecovered();
         connect();
         one.router.onPeerConnected(3);
 
@@ -128,7 +128,7 @@ class PeerRouterTest {
             one.groups.values().stream().filter(group -> group.ask(true)).forEach(admitted::add);
             assertThat(admitted).hasSize(tick * PeerRouter.ELECTIONS_PER_TICK);
             assertThat(one.groups.values()).allMatch(group -> group.ask(false));
-            one.groups.values().forEach(group -> group.links.doWork(0));
+            one.groups.values().forEach(group -> group.links.endTurn(BOTH));
             one.tick();
         }
     }
@@ -264,7 +264,10 @@ class PeerRouterTest {
                     .members(new Member(id, "127.0.0.1", 1, 2))
                     .dataDirectory(Path.of("unused"))
                     .build();
-            router = new PeerRouter(config, id, AnnouncementHandler.NONE, new NetworkCounters());
+            router = new PeerRouter(config, id, AnnouncementHandler.NONE, new NetworkCounters(), (error, groupId) -> {
+failures.add(error);
+groups.get(groupId).links.leave();
+});
             router.connect(this, nowNs);
         }
 
@@ -285,7 +288,7 @@ class PeerRouterTest {
         /** Lets all groups ask for an election, and returns those that the next tick wakes for it. */
         List<Integer> nextElections() {
             for (final Group group : groups.values()) {
-                group.links.doWork(0);
+                group.links.endTurn(BOTH);
                 group.ask(true);
                 group.isReady = false;
             }
@@ -329,7 +332,7 @@ class PeerRouterTest {
     }
 
     /** A replica whose report names itself, and whose heartbeats also name the replica that they are meant for. */
-    private final class Group implements FrameHandler, ReplicaLinks.Owner {
+    private final class Group implements Peers.Listener {
         private final long serial = ++lastSerial;
         private final Side side;
         private final ReplicaLinks links;
@@ -343,8 +346,9 @@ class PeerRouterTest {
 
         Group(final Side side, final int groupId) {
             this.side = side;
-            links = side.router.add(groupId, this, this);
-            publisher = new PeerPublisher(links, side.log, groupId, 1, side.router.codecs());
+            links = side.router.newLinks(groupId);
+links.listen(this);
+            publisher = new PeerPublisher(links, side.log, groupId, 1, links.codecs());
         }
 
         void report() {
@@ -400,8 +404,13 @@ class PeerRouterTest {
         }
 
         @Override
-        public void markRoutine() {
-            markReady();
+        public void onNews() {
+            isReady = true;
+        }
+
+        @Override
+        public void onTurn() {
+            isReady = true;
         }
 
         @Override
@@ -410,19 +419,18 @@ class PeerRouterTest {
         }
 
         @Override
-        public boolean isFirstCandidate() {
-            return links.isFirstCandidate(BOTH, side.other().peerId);
+        public boolean isChosen() {
+            return links.chosenCandidate(BOTH, side.other().peerId) == side.other().peerId;
         }
 
         @Override
-        public void markReady() {
-            isReady = true;
+        public boolean tryAnnounceCommit() {
+            return true;
         }
 
         @Override
-        public void fail(final Throwable error) {
-            side.failures.add(error);
-            links.close();
+        public boolean tryReport() {
+            return true;
         }
     }
 }

@@ -120,6 +120,11 @@ final class PeerTranscript extends Raft implements SnapshotMessageHandler, Index
     }
 
     @Override
+    public void onRejoinRequest(final int from, final long term, final long readId) {
+        onReadRequest(from, term, readId, true);
+    }
+
+    @Override
     public void onReadReply(final int from, final long term, final long readId, final long index) {
         lines.add("readReply from=" + from + " term=" + term + " readId=" + readId + " index=" + index);
     }

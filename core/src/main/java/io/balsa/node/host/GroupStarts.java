@@ -1,0 +1,124 @@
+package io.balsa.node.host;
+
+import io.balsa.apply.disk.DiskState;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.NewGroup;
+import io.balsa.node.replica.NodeRecovery;
+import io.balsa.node.replica.SplitHost;
+import io.balsa.node.replica.StartingState;
+import io.balsa.node.settings.PartSettings;
+import io.balsa.snapshot.SnapshotDisk;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps with which a group of a host gets its replica, in their order. A new group and a {@linkplain StoredGroups stored} one take the same
+ * steps.
+ *
+ * <p>Threading: each step names its thread. A step that may block never runs on a loop.
+ */
+final class GroupStarts {
+    record OpenFolder(SnapshotStore snapshots, @Nullable DiskState state) {}
+
+    /** The groups whose state machine may be open, including those that are being created or removed. */
+    private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
+
+    private final Host host;
+    private final IntFunction<? extends StateMachine> machines;
+    private final SplitHost children;
+    private final SnapshotDisk snapshotDisk;
+
+    GroupStarts(
+            final Host host,
+            final StorageIdentity identity,
+            final IntFunction<? extends StateMachine> machines,
+            final SplitHost children) {
+        this.host = host;
+        this.machines = machines;
+        this.children = children;
+        final NodeConfig config = host.config();
+        snapshotDisk = new SnapshotDisk(
+                host.environment().disk(), config.dataDirectory(), identity, PartSettings.snapshotConfig(config));
+    }
+
+    /** May block. */
+    void createMachine(final HostedGroup group) {
+        group.onMachine(machines.apply(group.id));
+        opened.put(group.id, group);
+    }
+
+    /** May block. */
+    OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
+        final SnapshotStore snapshots = SnapshotStore.open(snapshotDisk, storage.directory(), baseIndex);
+        if (!(group.machine() instanceof DiskStateMachine machine)) {
+            return new OpenFolder(snapshots, null);
+        }
+        try {
+            snapshots.createDirectory();
+        } catch (final IOException e) {
+            throw StorageException.of("the folder of a group cannot be created", storage.directory(), e);
+        }
+        return new OpenFolder(
+                snapshots,
+                new DiskState(
+                        machine,
+                        host.environment().disk(),
+                        storage.directory(),
+                        storage.identity(),
+                        snapshots::newestIndex));
+    }
+
+    /**
+     * On the group's loop. The caller must then {@linkplain StartingState#load load} the result.
+     *
+     * @param split the split that has written the group's first snapshot, or null
+     */
+    StartingState prepare(
+            final HostedGroup group, final ReplicaStorage storage, final OpenFolder folder, final @Nullable NewGroup split) {
+        group.loop.events().enter(group.id);
+        final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
+        if (split != null) {
+            recovery.startAsNew(folder.state());
+        } else if (folder.state() != null) {
+            recovery.useState(folder.state());
+        }
+        return group.loop.prepare(group, recovery);
+    }
+
+    /** On the group's loop. Returns the last step, for the first loop, which opens the group to clients. */
+    Runnable start(final HostedGroup group, final StartingState state, final @Nullable NewGroup split) {
+        group.loop.events().enter(group.id);
+        return group.loop.start(group, state, children, split);
+    }
+
+    /** Records that a replica has failed, or cannot start. On the group's loop. */
+    void report(final HostedGroup group, final Throwable error) {
+        group.onFailed(error);
+        group.loop.events().enter(group.id);
+        NodeEvents.replicaFailed(host.config().nodeId(), error);
+    }
+
+    /** May block. */
+    void closeMachine(final HostedGroup group) {
+        opened.remove(group.id);
+        group.closeMachine();
+    }
+
+    /** Closes all state machines. All threads of the host must have ended. */
+    void closeMachines() {
+        CloseHelper.closeAll(opened.values().stream()
+                .<AutoCloseable>map(group -> group::closeMachine)
+                .toList());
+    }
+}

@@ -1,0 +1,317 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.call.BorrowedViews;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.log.ReplicaLog;
+import io.balsa.log.directory.LogOrigin;
+import io.balsa.network.Feature;
+import io.balsa.network.Transport;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.ThreadingMode;
+import io.balsa.node.replica.leadership.Fitness;
+import io.balsa.node.replica.leadership.GracefulStop;
+import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.leadership.LeadershipNotice;
+import io.balsa.node.replica.leadership.MissingLeader;
+import io.balsa.node.replica.leadership.StuckCommits;
+import io.balsa.node.replica.members.AdminRequests;
+import io.balsa.node.replica.members.ChangeRequests;
+import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.replica.peers.AnnouncementHandler;
+import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.PeerDispatcher;
+import io.balsa.node.replica.peers.PeerIndexes;
+import io.balsa.node.replica.peers.PeerOrigins;
+import io.balsa.node.replica.peers.PeerReports;
+import io.balsa.node.replica.peers.ReplicaLinks;
+import io.balsa.node.replica.peers.SnapshotPublisher;
+import io.balsa.node.replica.peers.TermStamps;
+import io.balsa.node.replica.peers.Zones;
+import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.requests.CommandVersions;
+import io.balsa.node.replica.requests.LeaderClock;
+import io.balsa.node.replica.requests.StateProof;
+import io.balsa.node.replica.requests.StrandedReads;
+import io.balsa.node.replica.requests.WaitingReads;
+import io.balsa.node.replica.turn.Agenda;
+import io.balsa.node.replica.turn.Schedule;
+import io.balsa.node.replica.turn.Topic;
+import io.balsa.node.settings.PartSettings;
+import io.balsa.node.snapshot.LocalReplica;
+import io.balsa.node.snapshot.SnapshotWork;
+import io.balsa.node.status.NodeCounters;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.TimedStateMachine;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the parts of a {@link Replica}. A host can add parts of its own, and then calls {@link #start}.
+ *
+ * <p>The builder is dropped afterwards, with all that the recovery has read. So no lambda here may use a field.
+ *
+ * <p>Threading: the loop, or the thread that starts it.
+ */
+public final class ReplicaBuilder {
+    /**
+     * The time limit for one batch is the duration of a tick divided by this number. A cycle has four batches: entries, queries, local
+     * queries and events. A batch can take up to twice its limit, because the clock is not read after each item. Even then, the four
+     * batches fit into one tick, because 4 * 2 = 8.
+     */
+    private static final int LIMITS_PER_CYCLE = 8;
+
+    private final NodeConfig config;
+    private final HostServices host;
+    private final StartingState starting;
+    private final ApplyAgent apply;
+    private final PeerOrigins peerOrigins;
+    private final Transport transport;
+    private final PeerIndexes peerIndexes;
+    private final PeerReports reports;
+    private final TermStamps stamps;
+    private final HandOver handOver;
+    private final Election election;
+    private final WaitingReads reads;
+    private final OutputRouter output;
+    private @Nullable ReplicaSplits splits;
+
+    // The replica keeps these.
+    final GroupSeat seat;
+    final Agenda agenda;
+    final ReplicaLog log;
+    final Raft raft;
+    final LocalReplica local;
+    final NodeCounters counters;
+    final Features features;
+    final AdminRequests adminRequests;
+    final GracefulStop gracefulStop;
+    final SnapshotWork snapshots;
+    final StateComparison states;
+    final StateWork state;
+    final ClientRequests requests;
+    final LeadershipNotice leadership;
+    final CorePace core;
+    final StatusWriter statusWriter;
+
+    /** @param starting the state, with its snapshot loaded */
+    public ReplicaBuilder(
+            final NodeConfig config,
+            final GroupSeat seat,
+            final RaftConfig raftConfig,
+            final StartingState starting,
+            final LogOrigin origin) {
+        final int nodeId = config.nodeId();
+        final NodeRecovery recovery = starting.recovery;
+        final Schedule schedule = seat.schedule();
+        this.config = config;
+        this.seat = seat;
+        this.starting = starting;
+        host = starting.host;
+        apply = starting.apply;
+        log = recovery.log();
+        counters = new NodeCounters(nodeId);
+        agenda = new Agenda(schedule, BorrowedViews.REVOKED && config.threadingMode() == ThreadingMode.INVOKER);
+
+        raft = new Raft(raftConfig, recovery.recoveredState());
+        recovery.forEachMembershipEntry(raft::onMembershipEntry);
+        origin.onCommit(raft.commitIndex());
+        origin.writeWith(log::writeMark);
+        local = new LocalReplica(raft, log, origin, recovery.snapshots(), apply);
+
+        peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin, agenda.marker(Topic.ORIGIN));
+        transport = peerOrigins.guard(seat.peers(), seat.groupId(), seat.peers().codecs());
+        stamps = new TermStamps(raft, log);
+        final Zones zones = new Zones(config, raft);
+        peerIndexes = new PeerIndexes(nodeId, recovery.state());
+        final int commandVersion = PartSettings.newestCommandVersion(config, starting.machine);
+        reports = new PeerReports(config, raft, peerIndexes, zones, commandVersion, schedule, seat.peers());
+        features = new Features(nodeId, raft.status(), reports, transport);
+        election = new Election(raft, seat, features);
+
+        handOver = new HandOver(raft, reports::isLagging);
+        final WitnessRule witnessRule = new WitnessRule(config, raft, features);
+        adminRequests = newAdminRequests(witnessRule, features, apply);
+        gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS), schedule);
+        final Runnable onMembership = onMembership(witnessRule, zones, agenda);
+        starting.memberships.connect(raft, adminRequests, onMembership);
+
+        final Runnable wakeUp = schedule::wakeUp;
+        apply.wakeWith(wakeUp);
+        recovery.replay(apply, raft.status());
+        snapshots = new SnapshotWork(host.snapshots(), host.addresses()::nodeIds, local, host.replies(), wakeUp);
+        snapshots.connect(new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs()), peerOrigins, onMembership);
+        states = new StateComparison(config, host.clock(), raft, apply, counters);
+        state = newStateWork();
+
+        final StateProof proof = new StateProof(host.clock(), raft, transport, apply);
+        reads = new WaitingReads(starting.reads, snapshots.requests(), proof, agenda);
+        requests = newRequests();
+        leadership = new LeadershipNotice(config, raft, apply, features, host.turnGapNs(), schedule);
+        output = newOutput();
+        core = new CorePace(raft, seat, election, output, PartSettings.spareHoldNs(config));
+        statusWriter = new StatusWriter(seat, local, snapshots, host.addresses());
+    }
+
+    private AdminRequests newAdminRequests(final WitnessRule witnessRule, final Features peers, final ApplyAgent agent) {
+        return new AdminRequests(
+                config,
+                handOver,
+                seat.status(),
+                log,
+                host.addresses(),
+                peers::isConnected,
+                peerId -> peers.isTooOld(peerId, agent.commandVersion()),
+                witnessRule,
+                seat.schedule());
+    }
+
+    /** Returns what follows when the core has received a membership from an entry or a snapshot. */
+    private static Runnable onMembership(final WitnessRule witnessRule, final Zones zones, final Agenda agenda) {
+        return () -> {
+            witnessRule.checkOwnRole();
+            zones.update();
+            agenda.onNews();
+        };
+    }
+
+    private StateWork newStateWork() {
+        apply.limitTime(host.clock(), PartSettings.tickNs(config) / LIMITS_PER_CYCLE);
+        return new StateWork(
+                apply,
+                snapshots,
+                agenda,
+                seat,
+                PartSettings.hasApplyThread(config, starting.machine) ? host.applyPool() : null,
+                host.slowPool(),
+                starting.machine instanceof TimedStateMachine);
+    }
+
+    private ClientRequests newRequests() {
+        final StateMachine machine = starting.machine;
+        final CommandVersions versions =
+                new CommandVersions(config, machine, host.clock(), raft, log, features, apply, seat.status());
+        final LeaderClock clock = new LeaderClock(
+                host.timeMs(), raft, log, features, apply, versions, machine, config.getInt(NodeSetting.TICK_MS));
+        final ChangeRequests changes =
+                new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, apply, host.replies());
+        agenda.add(Topic.VERSIONS, versions);
+        agenda.add(Topic.TIMERS, clock);
+        agenda.add(Topic.ADMIN, changes);
+        return new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock);
+    }
+
+    private OutputRouter newOutput() {
+        return new OutputRouter(
+                transport,
+                seat,
+                PartSettings.maxAppendBytes(config),
+                new RaftStorage(config.nodeId(), starting.recovery.state(), log, local.origin(), stamps),
+                state,
+                reads,
+                snapshots,
+                new RoleChange(reads, seat.stageTimes(), apply, host.replies(), adminRequests, counters),
+                agenda,
+                election);
+    }
+
+    /** Returns the agent that stores what the peers report. */
+    public PeerIndexes peerIndexes() {
+        return peerIndexes;
+    }
+
+    /** Returns the connections as the replica uses them: the origin of its log goes first, and a foreign peer gets nothing else. */
+    public Transport transport() {
+        return transport;
+    }
+
+    /** Lets a replica without data wait for the members that its cluster has gained. */
+    public void awaitLaterMembers() {
+        agenda.add(Topic.FIRST_ELECTION, new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected));
+    }
+
+    /**
+     * Lets the group split.
+     *
+     * @param split the split that has just written the group's first snapshot, or null
+     */
+    public ReplicaSplits allowSplits(final ReplicaLinks links, final SplitHost children, final @Nullable NewGroup split) {
+        final ChildStart child = new ChildStart(local, seat, links);
+        final ReplicaSplits added =
+                new ReplicaSplits(local, starting.recovery.state(), snapshots, features, seat, links, output, children);
+        splits = added;
+        agenda.add(Topic.CHILD, child);
+        agenda.add(Topic.SPLITS, added);
+        if (split != null) {
+            snapshots.load(local.store().newReader(Objects.requireNonNull(local.store().latest())));
+            election.leaveToCaller();
+            child.start(split);
+        }
+        return added;
+    }
+
+    /** Returns the replica, which from now on gets the messages of its peers. */
+    public Replica start(final AnnouncementHandler announcements) {
+        reports.exchangeKeysOf(apply.rights().machine());
+        reports.connect(output);
+        states.connect(output);
+        addAvailability();
+        agenda.add(Topic.REPORTS, reports);
+        final boolean mayBegin = PartSettings.uses(config, Feature.LOG_ORIGINS);
+        agenda.add(Topic.ORIGIN, new OriginSearch(config.nodeId(), raft, log, local.origin(), peerOrigins, mayBegin));
+        agenda.add(Topic.COMPARISON, states);
+        agenda.add(Topic.SNAPSHOTS, new SnapshotSteps(snapshots));
+        agenda.add(Topic.APPLY, state);
+        agenda.add(Topic.LEASE, leadership);
+        statusWriter.open();
+        seat.peers().listen(new Inbox(newDispatcher(announcements), raft, core, agenda, reports, seat));
+        return new Replica(this);
+    }
+
+    private void addAvailability() {
+        final int nodeId = config.nodeId();
+        final int waitTicks = PartSettings.leaderWaitTicks(config);
+        final Fitness fitness = new Fitness(
+                config, raft.status(), apply, log, snapshots, reports::tellLagging, host.clock().nanoTime());
+        agenda.add(
+                Topic.HEALTH,
+                new Health(
+                        fitness,
+                        new StuckCommits(nodeId, PartSettings.syncStallTicks(config), config.getInt(NodeSetting.ELECTION_TICKS)),
+                        handOver,
+                        requests,
+                        adminRequests,
+                        new StrandedReads(reads, host.networkCounters(), waitTicks),
+                        new MissingLeader(nodeId, waitTicks, features::isConnected),
+                        new WriteObstacles(
+                                config, raft, seat.status(), gracefulStop, reports, requests, apply.rights().machine()),
+                        seat.status()));
+        agenda.add(Topic.SUCCESSION, new Succession(config, handOver, features, fitness, apply, requests, gracefulStop));
+    }
+
+    private PeerDispatcher newDispatcher(final AnnouncementHandler announcements) {
+        final PeerDispatcher dispatcher = new PeerDispatcher(
+                raft,
+                peerOrigins,
+                log,
+                snapshots.messages(),
+                reports,
+                states,
+                announcements,
+                seat.groupId(),
+                host.networkCounters(),
+                seat.peers().codecs());
+        dispatcher.compareStamps(stamps);
+        dispatcher.compareExceptions(states.exceptions());
+        dispatcher.passVoteRequests(election);
+        if (splits != null) {
+            dispatcher.reportSplits(splits);
+        }
+        if (config.isOn(NodeSetting.WITNESS)) {
+            dispatcher.storeNoPayloads();
+        }
+        return dispatcher;
+    }
+}

@@ -1,0 +1,66 @@
+package io.balsa.node.replica;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
+import io.balsa.apply.WitnessMachine;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.statemachine.StateMachine;
+
+/**
+ * The state machine of a replica that does not run yet. Loading its snapshot may take long, so that is a step of its own. A
+ * {@link ReplicaBuilder} then builds the replica around the state.
+ *
+ * <p>Threading: the loop, or the thread that starts it. Any thread may call {@link #load}.
+ */
+public final class StartingState {
+    final NodeRecovery recovery;
+    final HostServices host;
+    final StateMachine machine;
+    final ReadQueue reads;
+    final MembershipApplier memberships = new MembershipApplier();
+    final ApplyAgent apply;
+
+    public StartingState(
+            final NodeConfig config, final NodeRecovery recovery, final StateMachine service, final HostServices host) {
+        this.recovery = recovery;
+        this.host = host;
+        machine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
+        reads = host.applyMemory()
+                .newReadQueue(config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+        apply = new ApplyAgent(
+                recovery.log().newCursor(),
+                machine,
+                new SessionTable(host.replyBytes()),
+                memberships,
+                reads,
+                host.replies(),
+                host.gatewayId(),
+                host.applyMemory());
+        recovery.attach(apply);
+    }
+
+    /** Loads the newest snapshot, if there is one. */
+    public void load() {
+        recovery.loadSnapshot(apply);
+    }
+
+    public NodeRecovery recovery() {
+        return recovery;
+    }
+
+    public HostServices services() {
+        return host;
+    }
+
+    /** Returns the state machine that the replica runs. On a witness, that is not the service. */
+    public StateMachine machine() {
+        return machine;
+    }
+
+    /** Frees the memory of the timers. The replica must have stopped, or never have started. */
+    public void closeTimers() {
+        apply.state().closeTimers();
+    }
+}
