@@ -93,10 +93,6 @@ public final class Replica {
     public void onPersisted(final long sequence) {
         core.catchUp();
         raft.onPersisted(sequence);
-        // A shared log also reports a sync to ask for a compaction.
-        if (log.unwantedIndex() > raft.status().baseIndex()) {
-            agenda.mark(Topic.SNAPSHOTS);
-        }
         stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
         schedule.onInput();
     }

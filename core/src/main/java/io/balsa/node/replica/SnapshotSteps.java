@@ -17,6 +17,6 @@ record SnapshotSteps(SnapshotWork snapshots) implements Part {
 
     @Override
     public long quietTicks(final long nowNs) {
-        return snapshots.isUnderWay() || snapshots.isPending() ? 0 : IDLE;
+        return snapshots.isUnderWay() || snapshots.isPending() ? 0 : snapshots.quietTicks();
     }
 }
